@@ -101,11 +101,13 @@ function topicTests({ test }: Suite): void {
 }
 
 function ageTests({ test }: Suite): void {
-  test('take over the age limit of their topic, and follow its changes', async ({ log }) => {
-    await log.setRetention('mails', { ageMs: dayMs, count: 5 })
+  test('take over the limits of age and bytes of their topic, and follow its changes', async ({
+    log,
+  }) => {
+    await log.setRetention('mails', { ageMs: dayMs, bytes: 9000, count: 5 })
     await log.append('mails', 'bad')
     await giveUp(log, 'mails', 1)
-    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: dayMs })
+    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: dayMs, bytes: 9000 })
     await log.setRetention('mails', null)
     assertEqual(await retentionOf(log, 'mails/dead-letters'), null)
     await log.setRetention('mails', { ageMs: 2 * dayMs })
@@ -134,12 +136,47 @@ function ageTests({ test }: Suite): void {
     assertEqual(await retentionOf(log, 'failed'), null)
   })
 
-  test('of a prefix stay for 14 days, even if one topic is short-lived', async ({ log }) => {
-    await log.setRetention('a/1', { ageMs: dayMs })
-    await log.append('a/1', 'bad')
-    await giveUp(log, { prefix: 'a/' }, 1)
-    assertEqual(await retentionOf(log, 'a/dead-letters'), { ageMs: 14 * dayMs })
+  test('override no retention that somebody has set or lifted', async ({ log }) => {
+    await log.setRetention('mails', { ageMs: dayMs })
+    await log.setRetention('mails/dead-letters', { count: 9 })
+    for (const retention of [{ count: 9 }, null]) {
+      await log.append('mails', 'bad')
+      await giveUp(log, 'mails', 1)
+      assertEqual(await retentionOf(log, 'mails/dead-letters'), retention)
+      await log.setRetention('mails/dead-letters', null)
+    }
   })
+
+  test('of a prefix share no topic if their own has a limit', async ({ log }) => {
+    await log.setRetention('a/1', { ageMs: dayMs })
+    await log.setRetention('a/2', { bytes: 9000 })
+    await log.setRetention('a/3', { count: 5 })
+    for (const topic of ['a/1', 'a/2', 'a/3', 'a/4']) await log.append(topic, topic)
+    await giveUp(log, { prefix: 'a/' }, 4)
+    const found: unknown[] = []
+    for (const topic of ['a/1/dead-letters', 'a/2/dead-letters', 'a/dead-letters'])
+      found.push([texts(await eventsOf(log, topic)), await retentionOf(log, topic)])
+    assertEqual(found, [
+      [['a/1'], { ageMs: dayMs }],
+      [['a/2'], { bytes: 9000 }],
+      [['a/3', 'a/4'], null],
+    ])
+  })
+
+  for (const deadLetter of [undefined, 'failed']) {
+    const topic = deadLetter ?? 'mails/dead-letters'
+    const title = `count as lost if retention removes them from '${topic}' unsettled`
+    test(title, { needs: ['inProcess'] }, async ({ log, inProcess }) => {
+      await log.append('mails', ['trimmed', 'lost', 'discarded', 'lost', 'kept'])
+      await giveUp(log, 'mails', 5, 'mailer', { deadLetter })
+      await log.settleDeadLetter(topic, (await eventsOf(log, topic))[2]!.id, 'discard')
+      await log.trim(topic, { before: 2 })
+      await log.setRetention(topic, { count: 1 })
+      await inProcess.enforceRetention()
+      const [{ failed, lost } = {}] = await log.cursors({ topic: 'mails' })
+      assertEqual({ failed, lost }, { failed: 1, lost: 2 })
+    })
+  }
 }
 
 /** Fails so many deliveries of 'mails', and returns the number of the last attempt. */

@@ -15,15 +15,38 @@ create function goethe.share_letters(of_topic text) returns void language sql as
   select pg_advisory_xact_lock_shared('goethe.letters'::regclass::oid::int, hashtext(of_topic))
 $$;
 
+-- What a default dead-letter topic takes over from the retention of its source; see letter-topic.ts in core.
+create function goethe.letter_retention(source jsonb) returns jsonb language sql stable as $$
+  select nullif(jsonb_strip_nulls(jsonb_build_object('ageMs', source->'ageMs', 'bytes', source->'bytes')), '{}')
+$$;
+
+-- The `letter_retention` for a letter of `store_letter`.
+create function goethe.retention_for(letter jsonb) returns jsonb language plpgsql stable as $$
+begin
+  return (select goethe.letter_retention(retention) from goethe.topics
+    where topic = split_part(letter->>'originTopics', E'\t', 1));
+end $$;
+
+-- A default letter goes to the { ownTopic } of its source instead of a shared one if it has a retention to take over.
+create function goethe.place_letter(letter jsonb) returns jsonb language plpgsql stable as $$
+begin
+  if letter->>'ownTopic' <> letter->>'topic' and goethe.retention_for(letter) is not null then
+    return letter || jsonb_build_object('topic', letter->'ownTopic');
+  end if;
+  return letter;
+end $$;
+
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless that is gone. The
 -- rest comes from the event's row. The caller holds the log's lock, and sets a mark afterwards.
--- With { ageMsMin }, a topic without an `ageMs` takes over that of the letter's source, but at least this.
+-- If it creates its { ownTopic }, that takes over the retention of its source, unless it has one.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint) returns void
 language plpgsql as $$
 declare
   letter_id bigint := greatest(goethe.last_id() + 1, now);
   e goethe.stored_events;
   sequence bigint;
+  inherits boolean := letter->>'topic' = letter->>'ownTopic'
+    and not exists (select from goethe.topics where topic = letter->>'topic');
 begin
   select * into e from goethe.stored_events where id = event_id;
   if not found then return; end if;
@@ -32,13 +55,9 @@ begin
     0, octet_length(e.payload), letter->'originTopics', letter->'originIds')), e.payload, 0);
   insert into goethe.letters values (
     letter->>'topic', letter_id, sequence, c.consumer, c.topics, split_part(letter->>'originTopics', E'\t', 1), false);
-  if jsonb_exists(letter, 'ageMsMin') then
-    update goethe.topics t
-      set retention = coalesce(t.retention, '{}') || jsonb_build_object('ageMs', source.age_ms), held_by = '', due_at = 0
-      from (
-        select greatest((s.retention->>'ageMs')::bigint, (letter->>'ageMsMin')::bigint) as age_ms from goethe.topics s
-        where s.topic = split_part(letter->>'originTopics', E'\t', 1) and jsonb_exists(s.retention, 'ageMs')) source
-      where t.topic = letter->>'topic' and t.retention->'ageMs' is null;
+  if inherits then
+    update goethe.topics set retention = goethe.retention_for(letter), held_by = '', due_at = 0
+      where topic = letter->>'topic' and retention is null;
   end if;
 end $$;
 

@@ -288,6 +288,10 @@ begin
         t.topic, greatest(searched_id, t.trimmed_id), step.end_id);
       perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
     end if;
+    -- Whoever trims dead letters by hand discards them.
+    if retention is not null then
+      perform goethe.add_lost_letters(t.topic, t.trimmed_id, step.end_id, now);
+    end if;
     perform goethe.note_missed(t.topic, t.trimmed_id, step.end_id, now);
     perform goethe.drop_prevented(t, step.end_id, prepared->'prevented');
     removed := goethe.remove_events(t, step.end_id, now);

@@ -4,13 +4,14 @@ import {
   LogEvent,
   type SettlingAction,
   deadLetterPart,
-  defaultLetterTopic,
   interruptedAttemptText,
   isMatch,
   isOwedLastAttempt,
   isRedacted,
+  letterTopicOf,
   originalOf,
   retryDelayMs,
+  sharedLetterTopic,
   storedAttributes,
   unwantedEventText,
 } from '@goethe/core/engine'
@@ -45,8 +46,8 @@ export interface Settlement {
   readonly stack?: string | undefined
   /** The topic of a burial. */
   readonly deadLetter?: string | undefined
-  /** Only for a burial in the default topic; see `LetterTopic`. */
-  readonly ageMsMin?: number | undefined
+  /** Only for a burial in the default topic; see `place_letter`. */
+  readonly ownTopic?: string | undefined
   /** Gets the error if the log has not stored it. */
   readonly onEnd?: ((error: GoetheError | undefined) => void) | undefined
 }
@@ -134,11 +135,11 @@ export function burialOf(context: ConsumerContext, lease: Lease): Settlement | u
 function letterTopicFor(
   { settings: { deadLetter }, name }: ConsumerContext,
   { stored, isReplay }: Lease,
-): Pick<Settlement, 'deadLetter' | 'ageMsMin'> {
+): Pick<Settlement, 'deadLetter' | 'ownTopic'> {
   if (deadLetter !== undefined) return { deadLetter }
   const source = (isReplay && originalOf(stored)) || stored
-  const { topic, ageMsMin } = defaultLetterTopic(name.topics, source.topic)
-  return { deadLetter: topic, ageMsMin }
+  const ownTopic = letterTopicOf(source.topic)
+  return { deadLetter: sharedLetterTopic(name.topics) ?? ownTopic, ownTopic }
 }
 
 /** The same burial for the event as a redaction has left it. The error may quote what is gone. */
@@ -147,7 +148,7 @@ export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
 }
 
 export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): SettlementRow {
-  const { lease, action, attempts, delayMs, error, stack, deadLetter, ageMsMin } = settlement
+  const { lease, action, attempts, delayMs, error, stack, deadLetter, ownTopic } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
   const givenUp = { ...name, attempts, error, stack }
@@ -156,6 +157,6 @@ export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlemen
   const isWhole = !isRedacted(lease.stored.attributes)
   return {
     ...row,
-    letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole, ageMsMin },
+    letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole, ownTopic },
   }
 }

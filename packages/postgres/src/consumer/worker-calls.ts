@@ -87,7 +87,7 @@ export class WorkerCalls {
       const refusal = answer.refused[index]
       if (refusal === 'redacted') await this.#buryAgain(settlement)
       else if (refusal === 'ended') settlement.onEnd?.(deliveryEndedError())
-      else this.#confirm(settlement)
+      else this.#confirm(settlement, answer)
     }
     this.#sent = []
     return { ...answer, leased: leasesOf(answer, lease, askedAtMs), askedAtMs }
@@ -115,8 +115,8 @@ export class WorkerCalls {
     }
   }
 
-  #confirm(settlement: Settlement): void {
-    reportBurial(this.#context, settlement)
+  #confirm(settlement: Settlement, answer: ConsumeAnswer): void {
+    reportBurial(this.#context, settlement, answer)
     settlement.onEnd?.(undefined)
   }
 
@@ -162,12 +162,13 @@ export function reportDifferences(
 export function reportBurial(
   { emit, name }: ConsumerContext,
   { lease, deadLetter, attempts, error }: Settlement,
+  { letterTopics }: Pick<ConsumeAnswer, 'letterTopics'>,
 ): void {
   if (deadLetter === undefined) return
   emit('deadLetter', {
     event: eventOf(lease),
     consumer: name.consumer,
-    deadLetter,
+    deadLetter: letterTopics?.[String(lease.stored.id)] ?? deadLetter,
     attempts,
     error,
   })

@@ -135,7 +135,7 @@ export interface SettlementRow {
     readonly originTopics: unknown
     readonly originIds: unknown
     readonly isWhole: boolean
-    readonly ageMsMin?: number | undefined
+    readonly ownTopic?: string | undefined
   }
 }
 
@@ -173,6 +173,8 @@ export interface ConsumeAnswer extends Standing, LeasedEvents {
   readonly fenced?: 'taken' | 'deleted'
   readonly refused: Readonly<Record<number, 'ended' | 'redacted'>>
   readonly hasChanged: boolean
+  /** The topics of the new dead letters, by the ids of their deliveries. */
+  readonly letterTopics?: Readonly<Record<Id, string>>
   /** See losses.sql. */
   readonly lost?: number
   readonly limitDiffers?: boolean

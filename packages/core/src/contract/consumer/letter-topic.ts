@@ -3,28 +3,21 @@ import type { Retention } from '../api/topic-api.js'
 import { topicsOfCursor } from '../arguments/cursor-topics.js'
 import { contentHash } from '../format/content-hash.js'
 import { isOwnTopic } from '../format/own-records.js'
-import { nameBytesMax, sharedLettersAgeMsMin } from '../limits.js'
+import { nameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
-
-export interface LetterTopic {
-  readonly topic: string
-  /** Unless it has an `ageMs`, it takes over that of a letter's source, but at least this. */
-  readonly ageMsMin: number
-}
 
 const lastPart = 'dead-letters'
 
 /**
- * `topics` is the name of the consumer's topics, and `source` the topic of the event. A prefix may have a topic for each
- * entity, so those share one. The topics of a list do not, because they may belong to different tenants.
+ * A prefix may have a topic for each entity, so those share one topic for their dead letters, unless they have a
+ * `letterRetention`. The topics of a list share none, because they may belong to different tenants. `topics` is the name
+ * of the consumer's topics.
  */
-export function defaultLetterTopic(topics: string, source: string): LetterTopic {
+export function sharedLetterTopic(topics: string): string | undefined {
   const selector = topicsOfCursor(topics)
-  if (selector === '*') return { topic: lastPart, ageMsMin: sharedLettersAgeMsMin }
-  if (typeof selector === 'string' || !('prefix' in selector))
-    return { topic: letterTopicOf(source), ageMsMin: 0 }
-  const topic = letterTopicOf(selector.prefix.replace(/\/$/, ''))
-  return { topic, ageMsMin: sharedLettersAgeMsMin }
+  if (selector === '*') return lastPart
+  if (typeof selector === 'string' || !('prefix' in selector)) return undefined
+  return letterTopicOf(selector.prefix.replace(/\/$/, ''))
 }
 
 /** `TOPIC/dead-letters`. If that is too long, a hash stands for the end of the topic's name. */
@@ -38,9 +31,9 @@ export function letterTopicOf(topic: string): string {
   return start.join('') + end
 }
 
-/** The same retention with another `ageMs`, or without one. */
-export function withAge(retention: Retention | null, ageMs: number | undefined): Retention | null {
-  const { ageMs: _, ...others } = retention ?? {}
-  if (ageMs !== undefined) return { ageMs, ...others }
-  return Object.values(others).some((bound) => bound !== undefined) ? others : null
+/** What `TOPIC/dead-letters` takes over from the retention of its topic. A `count` is meant for finished events. */
+export function letterRetention(source: Retention | null | undefined): Retention | null {
+  const { ageMs, bytes } = source ?? {}
+  if (ageMs === undefined && bytes === undefined) return null
+  return { ...(ageMs !== undefined && { ageMs }), ...(bytes !== undefined && { bytes }) }
 }

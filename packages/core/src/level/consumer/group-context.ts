@@ -1,5 +1,4 @@
 import type { LogEvent } from '../../contract/api/log-event.js'
-import type { LetterTopic } from '../../contract/consumer/letter-topic.js'
 import type { SharedLimits } from '../limit/shared-limits.js'
 import type { DeliverySourceContext } from './reading/delivery-source.js'
 import type { GroupCursorContext } from './position/group-cursor.js'
@@ -9,8 +8,11 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
   readonly limits: SharedLimits
   /** Like `EventLog.confirm`, and also waits for the scheduled events that are due. */
   confirm(): Promise<void>
-  /** See `storeLetterAge`. It never rejects. */
-  storeLetterAge(source: string, letters: LetterTopic): Promise<void>
+  /** See `writeDefaultLetter`. */
+  writeDefaultLetter(
+    origin: { topics: string; source: string },
+    write: (topic: string) => Promise<void>,
+  ): Promise<string>
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
   onFull(inFlight: number, retries: number): void
   onNarrowed(after: bigint): void

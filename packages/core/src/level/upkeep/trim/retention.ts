@@ -1,9 +1,9 @@
-/** Stores the retention of topics, and passes their `ageMs` on to their default dead-letter topics. */
+/** Stores the retention of topics, and passes it on to their default dead-letter topics. */
 import type { Retention } from '../../../contract/api/topic-api.js'
 import {
-  type LetterTopic,
+  letterRetention,
   letterTopicOf,
-  withAge,
+  sharedLetterTopic,
 } from '../../../contract/consumer/letter-topic.js'
 import { encodeTopicRecord, isSameRetention } from '../../../contract/format/topic-record.js'
 import type { StoreOperation } from '../../store/store.js'
@@ -13,8 +13,8 @@ import type { TrimContext } from '../trim-context.js'
 type Stored = Map<string, Retention | null>
 
 /**
- * Stores the retention of a topic, which need not have events yet. Its dead-letter topic follows, unless that has another
- * `ageMs` than the topic had.
+ * Stores the retention of a topic, which need not have events yet. Its dead-letter topic follows, unless somebody has given
+ * that another retention.
  */
 export async function storeRetention(
   context: TrimContext,
@@ -28,11 +28,11 @@ export async function storeRetention(
     async () => {
       const before = (await retentionOf(context, topic)) ?? null
       isNew = !isSameRetention(retention, before)
-      if (retention?.ageMs !== before?.ageMs) {
+      const [old, next] = [letterRetention(before), letterRetention(retention)]
+      if (!isSameRetention(old, next)) {
         const letters = letterTopicOf(topic)
         const own = await retentionOf(context, letters)
-        if (own !== undefined && own?.ageMs === before?.ageMs)
-          stored.set(letters, withAge(own, retention?.ageMs))
+        if (own !== undefined && isSameRetention(own, old)) stored.set(letters, next)
       }
       return operationsOf(context, stored)
     },
@@ -42,25 +42,44 @@ export async function storeRetention(
   return stored
 }
 
-/** Gives a dead-letter topic without an `ageMs` that of a letter's source. Call it before the write of the letter. */
-export async function storeLetterAge(
+/** Chooses the default topic for a dead letter of `source`, and lets `write` append it there. `topics` are its consumer's. */
+export async function writeDefaultLetter(
+  context: TrimContext,
+  { topics, source }: { topics: string; source: string },
+  write: (topic: string) => Promise<void>,
+  onRetention: (topic: string, retention: Retention | null) => void,
+): Promise<string> {
+  const { states } = context
+  // The write of the letter reports a broken store.
+  const state = states.peek(source) ?? (await states.load(source).catch(() => undefined))
+  const isBounded = letterRetention(state?.record?.retention) !== null
+  const topic = (isBounded ? undefined : sharedLetterTopic(topics)) ?? letterTopicOf(source)
+  // Most letters change nothing, and must not cost a commit of their own.
+  const mayBeFirst = isBounded && states.peek(topic)?.record === undefined
+  const inherited = mayBeFirst
+    ? inheritRetention(context, source, topic).then(
+        (stored) => stored.forEach((retention) => onRetention(topic, retention)),
+        () => undefined,
+      )
+    : undefined
+  await Promise.all([inherited, write(topic)])
+  return topic
+}
+
+/** Gives a dead-letter topic that has neither events nor a retention that of its source. Call it before the letter's write. */
+async function inheritRetention(
   context: TrimContext,
   source: string,
-  { topic, ageMsMin }: LetterTopic,
+  topic: string,
 ): Promise<Stored> {
-  const { states, cursors, committer } = context
+  const { cursors, committer } = context
   const stored: Stored = new Map()
-  // Most letters change nothing, and must not cost a commit of their own.
-  const known = states.peek(source)?.record
-  if (known !== undefined && known.retention?.ageMs === undefined) return stored
-  if (states.peek(topic)?.record?.retention?.ageMs !== undefined) return stored
   while (cursors.importEnd !== undefined) await cursors.importEnd
   await committer.change(
     async () => {
-      const ageMs = (await retentionOf(context, source))?.ageMs
-      const own = (await retentionOf(context, topic)) ?? null
-      if (ageMs !== undefined && own?.ageMs === undefined)
-        stored.set(topic, withAge(own, Math.max(ageMs, ageMsMin)))
+      const retention = letterRetention(await retentionOf(context, source))
+      if (retention !== null && (await retentionOf(context, topic)) === undefined)
+        stored.set(topic, retention)
       return operationsOf(context, stored)
     },
     () => (stored.size > 0 ? 'edit' : undefined),
