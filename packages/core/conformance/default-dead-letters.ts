@@ -2,6 +2,7 @@
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
+import { fold } from '../src/contract/decide/fold.js'
 import { assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { eventsOf, iterate, nextOf, texts } from './support.js'
@@ -13,6 +14,7 @@ export function defaultLetterTests(suite: Suite): void {
     attemptTests(suite)
     topicTests(suite)
     ageTests(suite)
+    readerTests(suite)
   })
 }
 
@@ -177,6 +179,61 @@ function ageTests({ test }: Suite): void {
       assertEqual({ failed, lost }, { failed: 1, lost: 2 })
     })
   }
+}
+
+function readerTests({ test }: Suite): void {
+  const prefix = { prefix: 'mails/' }
+
+  async function fill(log: EventLogApi): Promise<void> {
+    await log.append('mails', [
+      { type: 'Mail', payload: 'bad' },
+      { type: 'Mail', payload: 'bad' },
+    ])
+    await giveUp(log, 'mails', 2)
+    await log.append('mails/acme', { type: 'Mail', payload: 'own' })
+  }
+
+  test('reach no consumer, query or command of a prefix', async ({ log }) => {
+    await fill(log)
+    const worker = log.consumer(prefix, 'tenants')
+    assertEqual((await nextOf(iterate(worker))).event.text(), 'own')
+    await worker.close()
+    const match = { types: ['Mail'] }
+    assertEqual(texts(await log.read(prefix, { match }).toArray()), ['own'])
+    const rule = { in: prefix, initial: () => 0, evolve: (count: number) => count + 1 }
+    assertEqual((await fold(log, 'mails/acme', rule)).state, 1)
+  })
+
+  test('reach no cursor of a prefix, and are not its lag or its loss', async ({ log }) => {
+    await fill(log)
+    const cursor = log.cursor(prefix, 'relay')
+    const events = await cursor.read({ limit: 1 }).toArray()
+    assertEqual(texts(events), ['own'])
+    const iterated: string[] = []
+    for await (const event of cursor.read({ limit: 1, follow: true })) iterated.push(event.text())
+    assertEqual(iterated, ['own'])
+    await cursor.commit(events[0]!)
+    await log.append('mails', 'bad')
+    await giveUp(log, 'mails', 1)
+    assertEqual([await cursor.lag(), await cursor.read().toArray()], [0, []])
+    await log.trim('mails/dead-letters', { before: 'end' })
+    assertEqual(await cursor.read().toArray(), [])
+  })
+
+  test('reach a plain read, and the cursors that name their topic', async ({ log }) => {
+    await fill(log)
+    assertEqual(texts(await log.read(prefix).toArray()), ['bad', 'bad', 'own'])
+    for (const [at, topics] of [
+      ['mails/dead-letters', 'other'],
+      { prefix: 'mails/dead-letters' },
+    ].entries())
+      assertEqual(texts(await log.cursor(topics, `alerts-${at}`).read().toArray()), ['bad', 'bad'])
+  })
+
+  test('hide no other event of their topic from a cursor', async ({ log }) => {
+    await log.append('mails/dead-letters', 'note')
+    assertEqual(texts(await log.cursor(prefix, 'relay').read().toArray()), ['note'])
+  })
 }
 
 /** Fails so many deliveries of 'mails', and returns the number of the last attempt. */

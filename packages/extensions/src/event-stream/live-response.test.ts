@@ -34,6 +34,20 @@ it.each<[LiveOptions, string[]]>([
   expect(await received(requestOf(), options)).toEqual(payloads)
 })
 
+it('sends the pages of a prefix no dead letters', async () => {
+  const worker = log.consumer('orders', 'mailer')
+  for await (const { nack } of worker) {
+    await nack({ permanent: true })
+    break
+  }
+  await log.append('orders/7', 'new')
+  const { body } = await liveResponse(log, { prefix: 'orders/' }, requestOf(), { from: 'start' })
+  let text = ''
+  for await (const chunk of body!.pipeThrough(new TextDecoderStream()))
+    if ((text += chunk).includes('"new"')) break
+  expect(text.match(/(?<="payload":")\w+/g)).toEqual(['new'])
+})
+
 it('resumes after the id in the query', async () => {
   const request = requestOf(`?follow=true&from=after%3A${firstId}`)
   expect(await received(request, { from: 'start' })).toEqual(['two', 'three', 'new'])

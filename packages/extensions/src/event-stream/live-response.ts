@@ -1,6 +1,12 @@
 /** The whole response of a live route: its headers, its resume position and its events. */
 import { ArgumentError, type ReadOptions, type ReadTopics, isGoetheError } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal'
+import {
+  checkNumber,
+  checkOptions,
+  checkReadTopics,
+  describeValue,
+  isUnaskedLetter,
+} from '@goethe/core/internal'
 import { type LiveRequest, checkRequest, isKnownHttp1, resumeIdOf } from './live-request.js'
 import {
   type EventBatches,
@@ -86,7 +92,10 @@ export async function liveResponse(
       if (missed === true) return new Response(reloadMessage, { headers })
       const events =
         missed === false
-          ? log.read(topics, { from: { after }, match, follow: true, signal })
+          ? withoutLetters(
+              topics,
+              log.read(topics, { from: { after }, match, follow: true, signal }),
+            )
           : missed
       const head = `${position}retry: ${retryMs}\n\n`
       return new Response(streamOf(head, events, heartbeatMs), { headers })
@@ -149,6 +158,26 @@ async function missedOldEvents(
 async function firstIdOf(events: EventBatches): Promise<bigint | undefined> {
   for await (const [first] of events.batches()) if (first !== undefined) return first.id
   return undefined
+}
+
+/** Leaves out each `isUnaskedLetter`. A generator would not do, because its `return` waits for the next event. */
+function withoutLetters(topics: ReadTopics, events: EventBatches): EventBatches {
+  const selector = checkReadTopics(topics)
+  if (selector.type !== 'prefix') return events
+  const all = events.batches()
+  const batches: ReturnType<EventBatches['batches']> = {
+    async next() {
+      for (;;) {
+        const next = await all.next()
+        if (next.done === true) return next
+        const value = next.value.filter((event) => !isUnaskedLetter(selector, event))
+        if (value.length > 0) return { done: false, value }
+      }
+    },
+    return: async () => (await all.return?.()) ?? { done: true, value: undefined },
+    [Symbol.asyncIterator]: () => batches,
+  }
+  return { batches: () => batches }
 }
 
 function failingWith(error: unknown): EventBatches {

@@ -16,6 +16,11 @@ create function goethe.has_any_topic(s goethe.search, topics text[]) returns boo
   select exists (select from unnest(topics) topic where goethe.has_topic(s, topic))
 $$;
 
+-- Whether a prefix covers a default dead-letter topic without naming it; see `isUnaskedLetter` in core.
+create function goethe.skips_letters_of(prefix text, topic text) returns boolean language sql immutable as $$
+  select prefix is not null and topic <> prefix and (topic = 'dead-letters' or right(topic, 13) = '/dead-letters')
+$$;
+
 -- Ignores `items`.
 create function goethe.fits(s goethe.search, e goethe.stored_events) returns boolean language sql immutable as $$
   select goethe.has_topic(s, e.topic)
@@ -23,6 +28,7 @@ create function goethe.fits(s goethe.search, e goethe.stored_events) returns boo
     and (s.tags is null or e.tags @> s.tags)
     and case
       when s.skips_copies is not true then true
+      when e.origin_topics is not null and goethe.skips_letters_of(s.prefix, e.topic) then false
       when starts_with(e.topic, '.stream/') then s.prefix is null or starts_with(s.prefix, '.stream/')
       else e.origin_topics is null or not goethe.has_any_topic(s, e.origin_topics)
     end

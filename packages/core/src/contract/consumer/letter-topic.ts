@@ -2,11 +2,10 @@
 import type { Retention } from '../api/topic-api.js'
 import { topicsOfCursor } from '../arguments/cursor-topics.js'
 import { contentHash } from '../format/content-hash.js'
+import { lettersName } from '../format/dead-letter-origin.js'
 import { isOwnTopic } from '../format/own-records.js'
 import { nameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
-
-const lastPart = 'dead-letters'
 
 /**
  * A prefix may have a topic for each entity, so those share one topic for their dead letters, unless they have a
@@ -15,17 +14,17 @@ const lastPart = 'dead-letters'
  */
 export function sharedLetterTopic(topics: string): string | undefined {
   const selector = topicsOfCursor(topics)
-  if (selector === '*') return lastPart
+  if (selector === '*') return lettersName
   if (typeof selector === 'string' || !('prefix' in selector)) return undefined
   return letterTopicOf(selector.prefix.replace(/\/$/, ''))
 }
 
 /** `TOPIC/dead-letters`. If that is too long, a hash stands for the end of the topic's name. */
 export function letterTopicOf(topic: string): string {
-  const name = `${topic}/${lastPart}`
+  const name = `${topic}/${lettersName}`
   if (isOwnTopic(name)) return letterTopicOf(`_${topic}`)
   if (bytesOfText(name).length <= nameBytesMax) return name
-  const end = `~${contentHash(bytesOfText(topic)).toString(16).padStart(8, '0')}/${lastPart}`
+  const end = `~${contentHash(bytesOfText(topic)).toString(16).padStart(8, '0')}/${lettersName}`
   const start = Array.from(topic)
   while (bytesOfText(start.join('') + end).length > nameBytesMax) start.pop()
   return start.join('') + end

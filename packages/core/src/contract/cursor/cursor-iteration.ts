@@ -28,6 +28,8 @@ export interface CursorRead {
   readonly limit: number
   readonly follow: boolean
   readonly signal: AbortSignalLike | undefined
+  /** Selects the events of the plain reader that the program must not get. */
+  readonly skips: ((event: LogEvent) => boolean) | undefined
   /** Returns a reader of the events after the one that `begin` returns. */
   open(begin: () => Promise<EventReference>, limit: number): EventReader
   /**
@@ -65,6 +67,10 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   #unread: LogEvent[] = []
   /** How many more events the limit allows. */
   #left: number
+  /** The last event of a reader with a limit, if skipped events have used a part of that limit. */
+  #shortAfter: EventReference | undefined
+  /** True if the iteration has replaced such a reader with one that has no limit. */
+  #isUnlimited = false
   /** Serialises concurrent calls of `next`. */
   #previousCall: Promise<unknown> | undefined
 
@@ -113,13 +119,15 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
 
   async toArray(): Promise<LogEvent[]> {
     try {
-      const events = await this.#reader.toArray()
+      const all = await this.#reader.toArray()
       if (this.#pendingSeek !== undefined && !this.hasEnded) {
         this.#reopen()
         return await this.toArray()
       }
-      const gap = await this.#watch?.(events)
+      const gap = await this.#watch?.(all)
       if (gap !== undefined) throw gap.error
+      const events = this.#withoutSkipped(all)
+      if (events.length < all.length && all.length === this.#left) await this.#fill(events)
       await this.#fenceDecision
       // Reading a page twice is harmless. So another read fences `toArray` only with `follow`, and a move always does.
       if (this.#fencedBy === 'move' || this.#read.follow) this.#assertNotFenced()
@@ -188,18 +196,59 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
     }
   }
 
+  #withoutSkipped(all: LogEvent[]): LogEvent[] {
+    const { skips } = this.#read
+    if (skips === undefined || all.length === 0) return all
+    const events = all.filter((event) => !skips(event))
+    if (this.#isUnlimited) return events.slice(0, this.#left)
+    const isShort = events.length < all.length || this.#shortAfter !== undefined
+    if (isShort && this.#left < Infinity) this.#shortAfter = all.at(-1)
+    return events
+  }
+
+  /** Continues after a reader whose limit has counted skipped events. Many more of those may follow. */
+  #readOn(): void {
+    const last = this.#shortAfter!
+    this.#shortAfter = this.#batches = undefined
+    this.#isUnlimited = true
+    this.#reader = this.#read.open(() => Promise.resolve(last), Infinity)
+  }
+
+  /** Adds the events that `toArray` lacks for its limit. */
+  async #fill(events: LogEvent[]): Promise<void> {
+    const limit = this.#left
+    this.#readOn()
+    try {
+      while ((this.#left = limit - events.length) > 0) {
+        const more = await this.#fetch()
+        if (more.length === 0) return
+        for (const event of more) events.push(event)
+      }
+    } finally {
+      await this.#reader.close()
+    }
+  }
+
   /** Returns no events at the end. */
   async #fetch(): Promise<LogEvent[]> {
     while (!this.hasEnded && !(this.#read.follow && this.#fencedBy)) {
       if (this.#pendingSeek !== undefined) this.#reopen()
       let events = this.#unread.splice(0)
       if (events.length === 0) {
+        if (this.#isUnlimited && this.#left === 0) return []
         if (this.#gap !== undefined) throw this.#gap.error
         this.#batches ??= this.#reader.batches() as EventBatches
         events = (await this.#batches.next()).value ?? []
         this.#gap = await this.#watch?.(events)
         if (this.#gap?.intactCount === 0) continue
         if (this.#gap !== undefined) events = events.slice(0, this.#gap.intactCount)
+        const isEnd = events.length === 0
+        if (isEnd && this.#shortAfter !== undefined && !this.hasEnded) {
+          this.#readOn()
+          continue
+        }
+        events = this.#withoutSkipped(events)
+        if (!isEnd && events.length === 0) continue
       }
       const decision = this.#fenceDecision
       this.#fenceDecision = undefined
@@ -211,7 +260,8 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
 
   #reopen(): void {
     const move = this.#pendingSeek
-    this.#pendingSeek = this.#batches = this.#gap = undefined
+    this.#pendingSeek = this.#batches = this.#gap = this.#shortAfter = undefined
+    this.#isUnlimited = false
     this.#unread = []
     this.#reader = this.#read.open(async () => {
       await move

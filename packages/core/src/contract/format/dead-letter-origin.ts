@@ -7,6 +7,10 @@ import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import { isOwnTopic } from './own-records.js'
 
+/** The last part of the name of each default dead-letter topic. */
+export const lettersName = 'dead-letters'
+const lettersEnd = `/${lettersName}`
+
 /** Where a dead letter comes from; undefined for any other event. */
 export function originOf({
   attributes,
@@ -60,19 +64,33 @@ function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
 /**
  * Whether an event is a dead letter of another event in the same topics. Queries and consumers of
  * several topics leave it out; otherwise they would find one event twice. The same goes for a server's
- * records about other topics, unless the selector asks for these.
+ * records about other topics, unless the selector asks for these, and for an `isUnaskedLetter`.
  */
 export function isCopyWithin(
   selector: CheckedTopics,
-  event: Pick<LogEvent, 'attributes'> & { readonly topic?: string },
+  event: Pick<LogEvent, 'attributes'> & { readonly topic: string },
 ): boolean {
   if (selector.type === 'topic') return false
-  if (isOwnTopic(event.topic ?? ''))
-    return selector.type === 'prefix' && !isOwnTopic(selector.prefix)
+  if (isOwnTopic(event.topic)) return selector.type === 'prefix' && !isOwnTopic(selector.prefix)
+  if (isUnaskedLetter(selector, event)) return true
   // It may have come through other dead-letter topics.
   for (let origin: unknown = originOf(event); isOrigin(origin); origin = origin.before)
     if (selector.matches(origin.topic)) return true
   return false
+}
+
+/** Whether an event is a dead letter in a default dead-letter topic that a prefix covers without naming it. */
+export function isUnaskedLetter(
+  selector: CheckedTopics,
+  event: Pick<LogEvent, 'attributes'> & { readonly topic: string },
+): boolean {
+  return skipsLettersOf(selector, event.topic) && originOf(event) !== undefined
+}
+
+/** The part of `isUnaskedLetter` that needs only the topic. */
+export function skipsLettersOf(selector: CheckedTopics, topic: string): boolean {
+  if (selector.type !== 'prefix' || topic === selector.prefix) return false
+  return (topic === lettersName || topic.endsWith(lettersEnd)) && selector.matches(topic)
 }
 
 /** The name of the topics of the consumer that gave an event up. */

@@ -34,7 +34,7 @@ export class FreshEvents {
       ({ topic, attributes }) =>
         (selector.type === 'topic' ? selector.topic === topic : selector.matches(topic)) &&
         (query === undefined ||
-          (isMatch(query, attributes) && !isCopyWithin(selector, { attributes }))),
+          (isMatch(query, attributes) && !isCopyWithin(selector, { topic, attributes }))),
     )
     return found && { topic: found.topic, type: found.attributes?.type }
   }
