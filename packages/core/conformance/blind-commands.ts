@@ -34,6 +34,17 @@ export function blindCommandTests({ group, test }: Suite): void {
       })
     }
 
+    test("a command rejects if another topic of 'in' was emptied", async ({ log }) => {
+      const pay = (topics: string | string[]) =>
+        decide(log, 'in', { in: topics, ...count }, () => 'x')
+      await pay(['in', 'out'])
+      await log.append('out', 'x')
+      await log.trim('out', { before: 'end' })
+      for (const topics of [['in', 'out'], 'out'])
+        await assertRejects('GOETHE_EVENT_NOT_FOUND', pay(topics))
+      assertEqual((await log.describe('in')).count, 1)
+    })
+
     test('rejects if another of its topics was trimmed', async ({ log }) => {
       for (const topic of ['a/1', 'a/2', 'a/2']) await log.append(topic, booked)
       await log.trim('a/2', { before: 2 })

@@ -140,8 +140,8 @@ export class Basis<State> {
       remote.noteCount(this.key, this.#tally.place.count)
     } else if (!this.#isWhole(reader, isShort) && !(await this.#hasHead(reader)))
       await this.#foldAll(2)
-    // Only an embedded log tells this without a round trip, which each command beside a new topic would pay.
-    if (this.#feed !== undefined && this.#lacksOtherTopic) {
+    // No read tells a new topic from one that has lost all its events.
+    if (this.#lacksOtherTopic) {
       const version = await versionOf(this.#log, this.topics, undefined, this.options.signal)
       this.#hasTrims = version !== undefined && hasTrims(version)
     }

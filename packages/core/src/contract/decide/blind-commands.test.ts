@@ -82,15 +82,3 @@ test('a retention that the process only enforces does not stop a command with a 
   const { receipt } = await decide(log, 'a', { match: { tags: ['b'] }, ...count }, () => 'z')
   expect(receipt?.lastSequence).toBe(3)
 })
-
-test.each([[['in', 'out']], ['out']])(
-  'an embedded log shows that a topic of %j was emptied',
-  async (topics) => {
-    const pay = () => decide(log, 'in', { in: topics, ...count }, () => 'x')
-    await pay()
-    await log.append('out', 'x')
-    await log.trim('out', { before: 'end' })
-    await expect(pay()).rejects.toMatchObject({ code: 'GOETHE_EVENT_NOT_FOUND' })
-    expect((await log.describe('in')).count).toBe(1)
-  },
-)
