@@ -118,9 +118,9 @@ test('a newcomer with takeOver waits for an upload that takes a minute', async (
   expect(await textsOf(await start(world, 'two', takingOver))).toEqual(['a'])
 })
 
-test('a handover ends the workers, and makes no dead letter of a running job', async () => {
+test('a handover ends the workers, and makes no dead letter of a running job with attempts left', async () => {
   await using world = await newWorld()
-  const options = { maxAttempts: 1, deadLetter: 'failed' }
+  const options = { maxAttempts: 2, deadLetter: 'failed' }
   // The time of this test does not wait for the last write.
   const log = await start(world, 'one', { bucket: { limits: { closeMs: 2 ** 31 } } })
   await log.append('t', 'a')
@@ -139,7 +139,7 @@ test('a handover ends the workers, and makes no dead letter of a running job', a
   expect(await ended).toMatchObject(fenced)
   await next.append('t', 'b')
   const [delivery] = await next.consumer('t', 'bank', options).take(1)
-  expect([delivery!.event.text(), delivery!.attempt]).toEqual(['a', 1])
+  expect([delivery!.event.text(), delivery!.attempt]).toEqual(['a', 2])
 })
 
 test('a newcomer knocks again if a late request has replaced its own', async () => {

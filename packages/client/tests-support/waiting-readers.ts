@@ -42,7 +42,10 @@ export const waitingReaders = {
     for (const { sequence } of await log.read('mails').toArray()) await see(sequence)
   },
   'a consumer': async ({ log }, see) => {
-    for await (const delivery of log.consumer('mails', 'mailer', { ackTimeoutMs: 86_400_000 })) {
+    for await (const delivery of log.consumer('mails', 'mailer', {
+      ackTimeoutMs: 86_400_000,
+      hold: false,
+    })) {
       await see(delivery.event.sequence)
       await delivery.ack()
       if (delivery.event.sequence === eventCount) break

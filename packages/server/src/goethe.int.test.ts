@@ -153,7 +153,8 @@ describe('a failed write', () => {
     clock.advance(5000)
     await until(() => server.server.storeState.type === 'open')
     expect(store.opened).toBe(2)
-    // The reader's stream ends, and the reader finds all events when it reconnects.
+    // The reader's stream ends with the error, and the reader finds all events when it reconnects.
+    expect((await source.event())?.data).toContain('GOETHE_WRITE_FAILED')
     expect(await source.event()).toBeUndefined()
     expect((await append('4')).status).toBe(200)
     const { json } = await server.get('/v1/topics/a/events')

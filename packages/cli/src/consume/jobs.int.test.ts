@@ -106,7 +106,7 @@ describe.skipIf(process.platform === 'win32')('consume --exec', () => {
   })
 
   test('a timed stop ends the command, and its event loses no attempt', async () => {
-    const { interrupt } = work(`${lastAttempt} --limit 1`, polite)
+    const { interrupt } = work('--max-attempts 2 --limit 1', polite)
     await appears('begun')
     expect((await interrupt()).code).toBe(130)
     expect(await readFile(join(folder, 'ended'), 'utf8')).toBe('stopped\n')

@@ -75,8 +75,8 @@ describe.skipIf(!hasPostgres)('the jobs of one call in PostgreSQL', () => {
     'begin an attempt only if the program waits for them, also in a repeated call, with %j',
     async (options) => {
       const { consume } = await workerOf('1 2 3 4', options)
-      const begun = [1, true, false, null]
-      const expected = { texts: '1 2 3', leases: [begun, begun, [0, false, false, null]] }
+      const begun = [1, true, false, null, false]
+      const expected = { texts: '1 2 3', leases: [begun, begun, [0, false, false, null, false]] }
       expect(await consume({ wanted: 2, ahead: 1 })).toMatchObject(expected)
       expect(await consume({ wanted: 2, ahead: 1 }, [], 1)).toMatchObject(expected)
     },

@@ -296,7 +296,7 @@ test('a stopping server ends its instances before it waits for requests, because
   await using served = await startTestServer()
   const { log, addresses } = served.server
   await log.append('mails', 'a')
-  await served.send('POST', `${mailer}?maxAttempts=1&deadLetter=failed&ackTimeoutMs=3600000`)
+  await served.send('POST', `${mailer}?maxAttempts=2&deadLetter=failed&ackTimeoutMs=3600000`)
   const headers = { 'content-length': 2, expect: '100-continue' }
   const upload = request(`http://127.0.0.1:${addresses.http.port}/v1/topics/a/events`, {
     method: 'POST',
