@@ -314,6 +314,8 @@ describe('a log restricted to the rights of an identity', () => {
     await fc.assert(
       fc.asyncProperty(grantsArbitrary, names, names, async (grants, a, b) => {
         fc.pre(a !== b)
+        // A condition in 'a*' is refused for an append to 'ab', before any permission counts.
+        fc.pre(b !== 'a*' || a === 'a' || !a.startsWith('a'))
         for (const [method, make] of Object.entries(cases)) {
           for (const one of make(a, b)) {
             const { log, calls } = recordingLog()

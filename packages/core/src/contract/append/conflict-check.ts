@@ -19,8 +19,9 @@ export function checkConflict(topic: string, conflict: ConflictingEvents): Check
 }
 
 /**
- * As `checkConflict`, for a condition that a caller gives. It refuses topics such as 'flight-*', in which the condition
- * would never find an event. An append cannot wait for the log to tell whether such a topic exists.
+ * As `checkConflict`, for a condition that a caller gives. It refuses 'flight-*' in an append to 'flight-2', because the
+ * condition would never find an event. An append cannot wait for the log to tell whether a topic has that name, so other
+ * names with a '*' pass.
  */
 export function checkNewConflict(topic: string, conflict: ConflictingEvents): CheckedConflict {
   const checked = checkConflict(topic, conflict)
@@ -30,9 +31,14 @@ export function checkNewConflict(topic: string, conflict: ConflictingEvents): Ch
     selector.type === 'list'
       ? selector.topics
       : [selector.type === 'topic' ? selector.topic : selector.prefix]
-  if (names.some((name) => !name.endsWith('*') || topic.startsWith(name))) return checked
+  if (names.some((name) => topic.startsWith(name))) return checked
+  const prefix = names
+    .filter((name) => name.endsWith('*'))
+    .map((name) => name.slice(0, -1))
+    .find((start) => topic.startsWith(start) && topic !== start)
+  if (prefix === undefined) return checked
   throw new ArgumentError(
-    `A '*' in 'in' is no wildcard. To select topics by their beginning, pass { prefix: '${names[0]!.slice(0, -1)}' }. ` +
-      `If you mean topics with such names, list them together with '${topic}'`,
+    `A '*' in 'in' is no wildcard. To select topics by their beginning, pass { prefix: '${prefix}' }. ` +
+      `If you mean a topic with this name, list it together with '${topic}'`,
   )
 }
