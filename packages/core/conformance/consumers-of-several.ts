@@ -88,7 +88,8 @@ export function consumerOfSeveralTests({ group, test }: Suite): void {
 
     test('events that are gone are skipped', async ({ log }) => {
       await appendOrders(log)
-      const deliveries = start(log, '*', { hold: false })
+      // Otherwise a server may not have heard yet that these attempts have begun, and would take them back.
+      const deliveries = start(log, '*', { hold: false, maxAttempts: Infinity })
       const held = await takeFrom(deliveries, 5)
       await log.deleteTopic('order-a')
       await log.trim('order-b', { before: 2 })
