@@ -54,6 +54,12 @@ export const upgradeSteps: readonly UpgradeStep[] = [
         from: "follow('OLD_HOLD', '{ hold: false }',",
         to: "void ('OLD_HOLD', '{ hold: false }',",
       },
+      // This test shows the bytes of a consumer, which have its hold now.
+      {
+        file: 'snippets/storage.test.ts',
+        from: 'test.each([...stored.keys()])',
+        to: 'test.each([...stored.keys()].filter((name) => !/cursor|format|header|end/.test(name)))',
+      },
     ],
   },
   {

@@ -11,7 +11,7 @@ export async function delayMany(
   between?: () => void,
 ): Promise<void> {
   await log.append('mails', Array<string>(count).fill('mail'))
-  for await (const delivery of log.consumer(topics, 'mailer')) {
+  for await (const delivery of log.consumer(topics, 'mailer', { inheritProgress: false })) {
     const { sequence } = delivery.event
     if (sequence % 3 === 0) await delivery.ack()
     else await delivery.nack({ delayMs: 3_600_000 + 1000 * sequence })

@@ -166,7 +166,7 @@ export class UpkeepRace {
   }
 
   async #useCursor(): Promise<void> {
-    const cursor = this.subject.log.cursor('*', 'reader')
+    const cursor = this.subject.log.cursor('*', 'reader', { skipTrimmed: true })
     const left = this.#events.filter(({ id }) => id > this.#committed)
     const events = await cursor.read({ limit: this.burst }).toArray()
     expect(read(events)).toEqual(known(left.slice(0, this.burst)))

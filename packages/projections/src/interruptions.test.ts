@@ -27,7 +27,7 @@ const projection: Way = {
     'its own seek back': ignores,
     "another's seek back": ignores,
     'a second reader': ignores,
-    'a trim': ['its read model would be wrong', { got: [1, 2], error: 'GOETHE_EVENT_NOT_FOUND' }],
+    'a trim': ['it holds its events', { got: [1, 2, 3, 4] }],
   },
 }
 

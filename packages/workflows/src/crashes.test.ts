@@ -29,8 +29,11 @@ async function restartUntilIdle(
     const worker = await flows.work()
     const survived = async (): Promise<undefined> => {
       await worker.idle()
-      machine.clock.advance(2 * minute)
-      await worker.idle()
+      // A crashed run waits for its backoff, and then for its turn to run alone.
+      for (let wait = 0; wait < 2; wait++) {
+        machine.clock.advance(2 * minute)
+        await worker.idle()
+      }
     }
     image = await Promise.race([crashed.work(undefined as never), survived()])
     if (image === undefined) return { crashes, image: machine.image(), flows }

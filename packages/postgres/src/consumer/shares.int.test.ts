@@ -1,6 +1,7 @@
 import type { ConsumerApi, ConsumerOptions } from '@goethe/core/engine'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { anyMatch } from '../../../core/src/contract/consumer/open-workers.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { nextOf, numbers } from '../../tests-support/workers.js'
@@ -27,7 +28,9 @@ describe.skipIf(!hasPostgres)('warm workers in PostgreSQL', () => {
         topic,
         numbers(count).map((payload) => ({ payload, type: 'Job', tags: [`lane:${payload}`] })),
       )
-    const workers = optionsOfWorkers.map((options) => log.consumer(topic, 'worker', options))
+    const workers = optionsOfWorkers.map((options) =>
+      log.consumer(topic, 'worker', { ...anyMatch, ...options }),
+    )
     for (const worker of workers) {
       await add(14)
       for (let job = 0; job < 14; job++) await (await nextOf(worker)).ack()

@@ -79,6 +79,7 @@ test.for([
 })
 
 test('the retries of a handler that uses nack share the batches of new events, unless they have failed alone', async () => {
+  await log.append('a', Array(100).fill('e'))
   const worker = log.consumer('a', 'w', { maxAttempts: 2, deadLetter: 'dead' })
   const calls: string[][] = []
   const handler: BatchHandler = async (events, { deliveries }) => {
@@ -92,7 +93,7 @@ test('the retries of a handler that uses nack share the batches of new events, u
   await worker.close()
   await running
   expect(calls.find((call) => call.includes('35/2'))).toHaveLength(10)
-  expect(calls.filter((call) => call.includes('70/2'))).toEqual([['70/2'], ['70/2'], ['70/2']])
+  expect(calls.filter((call) => call.includes('70/2'))).toEqual(Array(5).fill(['70/2']))
 })
 
 test('a retry gets as many calls for its attempt as in a batch of new events', async () => {
@@ -150,8 +151,8 @@ test('after the loss of one event, the others are repeated once the handler has 
 })
 
 test('the warning of a redacted event advises a filter, because a return would skip the others', async () => {
-  await log.append('b', { tags: ['person:4'], data: 1 })
-  await log.redact('b', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] })
+  await log.append('b', { tags: ['person:4', 'order:1'], data: 1 })
+  await log.redact('b', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: ['order'] })
   const onWarning = vi.fn<(message: string) => void>()
   const worker = log.consumer('b', 'w', { ...once, onWarning })
   const running = runBatches(worker, (events) => events.map((event) => event.json()), silent)

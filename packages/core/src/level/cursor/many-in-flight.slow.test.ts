@@ -60,5 +60,6 @@ it('is refused by programs that do not know the format', async () => {
   const { database, log } = await withManyInFlight()
   await using _ = log
   const format = await database.get('!meta!format', { valueEncoding: 'view' })
-  expect(format![0]).toBe(2)
+  // The low bits have `attributes`. The highest says that a byte with `fields` follows.
+  expect(format![0]! & 0x7f).toBe(2)
 })
