@@ -220,6 +220,14 @@ function readerTests({ test }: Suite): void {
     assertEqual(await cursor.read().toArray(), [])
   })
 
+  test('are not held by a cursor of a prefix', async ({ log }) => {
+    await log.setHold(prefix, 'relay', true)
+    await log.cursor(prefix, 'bounded', { hold: 'bounded' }).seek('start')
+    await fill(log)
+    assertEqual((await log.trim('mails/dead-letters', { before: 'end' })).count, 2)
+    assertEqual((await log.trim('mails/acme', { before: 'end' })).count, 0)
+  })
+
   test('reach a plain read, and the cursors that name their topic', async ({ log }) => {
     await fill(log)
     assertEqual(texts(await log.read(prefix).toArray()), ['bad', 'bad', 'own'])

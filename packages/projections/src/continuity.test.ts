@@ -24,6 +24,19 @@ test('a gap is found also between two events of one batch', async () => {
   await expect(continuity.check(progress, [second!, fourth!])).rejects.toThrow('has missed events')
 })
 
+test('a prefix has lost nothing if only its dead letters were trimmed', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const history = new LogHistory(log, { prefix: 'm/' })
+  for (const [topic, found] of [
+    ['m/dead-letters', undefined],
+    ['m/orders', 'm/orders'],
+  ] as const) {
+    await log.append(topic, 'a')
+    await log.trim(topic, { before: 'end' })
+    expect(await history.trimmedAfter(0n)).toBe(found)
+  }
+})
+
 const lost = { metadata: { redacted: { at: '2026-01-01', reason: 'damage', lost: true } } }
 
 test('a position is foreign if the placeholder at its sequence has another id', async () => {

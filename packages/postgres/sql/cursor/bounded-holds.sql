@@ -31,7 +31,8 @@ language sql stable as $$
     union all
     select *
     from goethe.cursors
-    where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)) readers
+    where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)
+      and not goethe.skips_letters(topics, of_topic)) readers
   where bounded_hold and not starts_with(of_topic, '.stream/')
 $$;
 
