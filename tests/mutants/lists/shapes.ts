@@ -16,11 +16,11 @@ export const mutants: Mutant[] = [
     tests,
   },
   {
-    name: 'a new default makes a transform run twice',
+    name: 'a new field gets its value from a second transform',
     promise,
     file: check,
-    before: 'if (!wasOwnInput || changes.length > 0) return',
-    after: 'if (!wasOwnInput) return',
+    before: 'if (mayFill && changes.length === 0) return',
+    after: 'if (mayFill) return',
     tests,
   },
   {

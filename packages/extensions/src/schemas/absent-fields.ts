@@ -14,20 +14,25 @@ export function absentFields(json: string, validate: (data: unknown) => unknown)
   } catch {
     // A transform may refuse a proxy. The fields that were found until then still count.
   }
-  return watch.absent()
+  return watch.result().absent
+}
+
+export interface Watched {
+  /** The fields that the schema has looked for in vain. */
+  readonly absent: Field[]
+  /** A place for each repeated read of a value. A union chooses its member by these. */
+  readonly rereads: Field['places']
 }
 
 interface FieldWatch {
   /** Changes the data, and returns it as an input for the schema. */
   watched(data: unknown): unknown
-  absent(): Field[]
-  /** True if the schema has read a field more than once. */
-  hasReread(): boolean
+  result(): Watched
 }
 
 export function watchFields(): FieldWatch {
   const fields = new Map<string, Field>()
-  let hasReread = false
+  const rereads: Field['places'] = []
   const watched = (value: unknown, path: readonly string[], name: string): unknown => {
     if (!isPlain(value)) return value
     if (Array.isArray(value))
@@ -42,20 +47,22 @@ export function watchFields(): FieldWatch {
       field.places.push({ path: [...path, key], value: undefined })
       fields.set(field.name, field)
     }
-    const read = new Set<string | symbol>()
+    const read = new Set<string>()
     return new Proxy(value, {
       get(target, key): unknown {
-        note(key)
-        hasReread ||= read.has(key) && Object.hasOwn(target, key)
-        read.add(key)
-        return Reflect.get(target, key)
+        const member: unknown = Reflect.get(target, key)
+        if (member === undefined) note(key)
+        else if (typeof key === 'string' && Object.hasOwn(target, key)) {
+          if (read.has(key)) rereads.push({ path: [...path, key], value: member })
+          read.add(key)
+        }
+        return member
       },
       has: (target, key) => (note(key), Reflect.has(target, key)),
     })
   }
   return {
     watched: (data) => watched(data, [], 'data'),
-    absent: () => [...fields.values()],
-    hasReread: () => hasReread,
+    result: () => ({ absent: [...fields.values()], rereads: [...rereads] }),
   }
 }

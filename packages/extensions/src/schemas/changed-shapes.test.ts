@@ -100,7 +100,10 @@ describe('an output that was stored before the schema changed', () => {
   test('is not transformed twice for the sake of a new default', async () => {
     await store(z.object({ price: cents }), { price: 2 })
     const schema = z.object({ price: cents, currency: z.string().default('EUR') })
-    expect(await read(schema)).toEqual([{ price: 200, currency: 'EUR' }])
+    await expect(read(schema)).rejects.toThrow(/data\.currency.*add an upcast/)
+    const upcasts = [(data: object) => ({ ...data, currency: 'EUR' })]
+    expect(await read({ schema, upcasts })).toEqual([{ price: 200, currency: 'EUR' }])
+    await expect(read({ schema, upcasts: [(data) => data] })).rejects.toThrow('data.currency')
     expect(warnings).toEqual([])
   })
 
@@ -111,13 +114,26 @@ describe('an output that was stored before the schema changed', () => {
     expect(await read(z.union([inBytes, gift, first]))).toEqual([{ megabytes: 3 }])
   })
 
-  test('gets a default beside a stricter rule, or throws if it cannot', async () => {
+  test('throws if it fits no member of a union whose members share a field', async () => {
+    const [id, gift] = [z.number(), z.string()]
+    await store(z.union([first.extend({ id }), z.object({ id, gift })]), { id: 1, megabytes: 3 })
+    const schema = z.union([inBytes.extend({ id }), z.object({ id, gift })])
+    await expect(read(schema)).rejects.toThrow('data.bytes')
+  })
+
+  test('throws for a new field beside a stricter rule, but not for an old one', async () => {
+    const before = z.object({ name: z.string(), note: z.string().optional() })
+    await store(before, { name: 'a' })
+    const stricter = before.extend({ name: z.email() })
+    expect(await read(stricter)).toEqual([{ name: 'a' }])
+    expect(warnings).toEqual([expect.stringContaining('its schema in data.name.')])
     const copies = z.number().default(1)
-    await store(z.object({ name: z.string() }), { name: 'a' })
-    expect(await read(z.object({ name: z.string().min(2), copies }))).toEqual([
-      { name: 'a', copies: 1 },
-    ])
-    await expect(read(z.object({ name: z.email(), copies }))).rejects.toThrow('data.copies')
+    await expect(read(stricter.extend({ copies }))).rejects.toThrow('data.copies')
+  })
+
+  test('keeps a stripped field beside a new default', async () => {
+    await store(first, { megabytes: 3 })
+    expect(await read(z.object({ n: z.number().default(1) }))).toEqual([{ megabytes: 3, n: 1 }])
   })
 })
 
@@ -128,43 +144,65 @@ describe('a transformed output that was stored before the schema got a field', (
   test.each<[z.ZodType, unknown, unknown]>([
     [z.string().transform(Number), '5', 5],
     [z.stringbool(), 'yes', true],
-    [length, 'abc', 3],
-    [z.iso.date().transform((text) => new Date(text)), '1970-01-01', new Date(0)],
+    [cents, 2, 200],
     [z.string().transform((text) => text.split(',')), 'a,b', ['a', 'b']],
-    [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
-  ])('gets its default on each read, and needs no optional one (%#)', async (a, input, output) => {
-    for (const _ of [1, 2]) await store(z.array(z.object({ a })), [{ a: input }])
-    const filled = [{ a: output, copies: 1 }]
-    expect(await read(z.array(z.object({ a, copies, note })))).toEqual([filled, filled])
-    expect(await read(z.array(z.object({ a, note })))).toEqual([[{ a: output }], [{ a: output }]])
+  ])('throws on each read until it has an upcast (%#)', async (a, input, output) => {
+    const before = z.object({ a, note })
+    await store(before, { a: input })
+    expect(await read(before)).toEqual([{ a: output }])
+    const schema = before.extend({ copies })
+    const checked = withSchemas(log, { A: schema })
+    for (const _ of [1, 2]) {
+      const event = await checked.seek('a', 1)
+      expect(() => event!.data).toThrow(/schema: data\.copies.*'output'$/)
+    }
+    const upcast = versions(before).next(schema, (data) => ({ ...data, copies: 1 }))
+    expect(await read(upcast)).toEqual([{ a: output, copies: 1 }])
     expect(warnings).toEqual([])
   })
 
-  test('gets its default with valibot and arktype', async () => {
+  test.each<[z.ZodType, unknown, unknown]>([
+    [z.iso.datetime().transform((text) => new Date(text)), '1970-01-01T00:00:00Z', new Date(0)],
+    [z.date().default(new Date(0)), undefined, new Date(0)],
+    [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
+  ])('gets its default if the schema keeps the other values (%#)', async (a, input, output) => {
+    for (const _ of [1, 2]) await store(z.array(z.object({ a })), [{ a: input }])
+    const filled = [{ a: output, copies: 1 }]
+    expect(await read(z.array(z.object({ a, copies, note })))).toEqual([filled, filled])
+    expect(warnings).toEqual([])
+  })
+
+  test('needs no optional field if the schema takes the output', async () => {
+    await store(z.object({ a: cents }), { a: 2 })
+    expect(await read(z.object({ a: cents, note }))).toEqual([{ a: 200 }])
+  })
+
+  test('throws with valibot and arktype', async () => {
     const a = v.pipe(v.string(), v.transform(Number))
     await store(v.object({ a }), { a: '5' })
-    await store(type({ a: 'string.numeric.parse' }), { a: '5' })
-    const all = [1, 2].map(() => ({ a: 5, n: 1 }))
-    expect(await read(v.object({ a, n: v.optional(v.number(), 1) }))).toEqual(all)
-    expect(await read(type({ a: 'string.numeric.parse', n: 'number = 1' }))).toEqual(all)
+    await expect(read(v.object({ a, n: v.optional(v.number(), 1) }))).rejects.toThrow('data.n')
+    const schema = type({ a: 'string.numeric.parse', n: 'number = 1' })
+    await expect(read(schema)).rejects.toThrow('data.n')
   })
 
-  test('gets the default of its own member of a union', async () => {
+  test('throws only for its own member of a union, in any order', async () => {
     const member = (kind: string) => z.object({ kind: z.literal(kind), a: length })
     const before = z.discriminatedUnion('kind', [member('x'), member('y')])
-    for (const kind of ['x', 'y']) await store(before, { kind, a: 'abc' })
-    const schema = z.discriminatedUnion('kind', [member('x'), member('y').extend({ copies })])
-    expect(await read(schema)).toEqual([
-      { kind: 'x', a: 3 },
-      { kind: 'y', a: 3, copies: 1 },
-    ])
+    for (const kind of ['x', 'y', 'x']) await store(before, { kind, a: 'abc' })
+    const A = z.discriminatedUnion('kind', [member('x'), member('y').extend({ copies })])
+    const events = await withSchemas(log, { A }).read('a').toArray()
+    expect(events[0]!.data).toEqual({ kind: 'x', a: 3 })
+    expect(() => events[1]!.data).toThrow('data.copies')
+    expect(events[2]!.data).toEqual({ kind: 'x', a: 3 })
   })
 
-  test('throws if the schema takes no substitute, but only for a new field', async () => {
-    const before = z.object({ a: z.email().transform((text) => text.length), note })
-    await store(before, { a: 'a@example.com' })
-    expect(await read(before)).toEqual([{ a: 13 }])
-    await expect(read(before.extend({ copies }))).rejects.toThrow(/data\.copies.*'output'/)
+  test('warns if an upcast leaves out a field that may have a default', async () => {
+    await store(z.object({ a: length }), { a: 'abc' })
+    const schema = z.object({ a: length, note })
+    await read({ schema, upcasts: [({ a }) => ({ a, note: undefined })] })
+    expect(warnings).toEqual([])
+    await read({ schema, upcasts: [(data) => data] })
+    expect(warnings).toEqual([expect.stringContaining('may lack a default in data.note')])
   })
 
   test('throws if the value would come from a second transform', async () => {
@@ -175,14 +213,14 @@ describe('a transformed output that was stored before the schema got a field', (
     await expect(read(schema)).rejects.toThrow('data.total')
   })
 
-  test('throws for a required one beside a renamed field, and gets a default there', async () => {
+  test('throws for a required one beside a renamed field', async () => {
     const renaming = (more: object) =>
       z
         .object({ user_id: z.string(), ...more })
         .transform(({ user_id, ...rest }) => ({ userId: user_id, ...rest }))
     await store(renaming({}), { user_id: 'a' })
     await expect(read(renaming({ fee: z.number() }))).rejects.toThrow('data.fee')
-    expect(await read(renaming({ copies, note }))).toEqual([{ userId: 'a', copies: 1 }])
+    expect(await read(renaming({}))).toEqual([{ userId: 'a' }])
   })
 
   test('is checked after any number of other forms', async () => {
@@ -213,6 +251,38 @@ describe('an unchanged schema', () => {
     await store(schema, input)
     expect(await read(schema)).toEqual([output])
     expect(warnings).toEqual([])
+  })
+
+  test.each<[z.ZodType, unknown, unknown]>([
+    [z.string().transform((text) => new Date(text)), new Date(1), new Date(1)],
+    [length, 'abc', 3],
+  ])('never gives the data of another member of a union (%#)', async (paid, input, output) => {
+    const id = z.number()
+    const schema = z.union([z.object({ id, paid }), z.object({ id, due: z.number().default(9) })])
+    await store(schema, { id: 1, paid: input })
+    expect(await read(schema)).toEqual([{ id: 1, paid: output }])
+    expect(warnings).toEqual([])
+  })
+
+  test.each([undefined, z.string(), z.string().default('open')])(
+    'gives the data and a warning once a rule about the time fails (%#)',
+    async (state) => {
+      let now = 0
+      const id = z.number()
+      const own = z.object({ id, due: id.refine((due) => due > now), note: id.optional() })
+      const schema = state ? z.union([own, z.object({ id, state })]) : own
+      await store(schema, { id: 1, due: 5 })
+      now = 9
+      expect(await read(schema)).toEqual([{ id: 1, due: 5 }])
+      expect(warnings).toHaveLength(1)
+    },
+  )
+
+  test('gives a transform only the input and its own output', async () => {
+    const hash = vi.fn<(text: string) => string>((text) => `#${text}`)
+    const schema = z.object({ password: z.string().transform(hash), a: length })
+    await store(schema, { password: 'a', a: 'abc' })
+    expect(hash.mock.calls.map(([text]) => text)).toEqual(['a', '#a'])
   })
 
   test('runs a transform once for all outputs of one form', async () => {

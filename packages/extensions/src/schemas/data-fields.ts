@@ -56,7 +56,16 @@ export function withFields(
   fields: readonly Field[],
   replace: (value: unknown) => unknown,
 ): string {
-  const root = { data: dataOfJson(json) }
+  return JSON.stringify(setFields(dataOfJson(json), fields, replace)) ?? ''
+}
+
+/** Changes these fields of the data, and returns it. */
+export function setFields(
+  data: unknown,
+  fields: readonly Field[],
+  replace = (value: unknown): unknown => value,
+): unknown {
+  const root = { data }
   // A field within a new value is a part of that value, which belongs to the caller.
   const replaced = new Set<unknown>()
   for (const { path, value } of fields.flatMap(({ places }) => places)) {
@@ -68,5 +77,5 @@ export function withFields(
     replaced.add(field.value)
     Object.defineProperty(parent, keys.at(-1)!, field)
   }
-  return JSON.stringify(root.data) ?? ''
+  return root.data
 }

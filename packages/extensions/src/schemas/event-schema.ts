@@ -273,7 +273,8 @@ export class EventSchema {
       const value = present(outputOf(event, mark, subject))
       // The headers of a CloudEvent turn the field into text.
       const hadAllFields = wasOwnInput || String(event.metadata?.[keptFieldsName]) === 'true'
-      const note = event.metadata?.[trialNoteName]
+      const noted = event.metadata?.[trialNoteName]
+      const note = typeof noted === 'string' ? noted : undefined
       return checked({ value, subject, isUpcast, wasOwnInput, hadAllFields, note })
     }
     const earlier = this.#earlier?.[Number(version) - 1]

@@ -23,3 +23,8 @@ export function isBroken(data: unknown, path: Path): boolean {
   const parent = valueAt({ data }, keys.slice(0, -1))
   return isObject(parent) && Object.hasOwn(parent, keys.at(-1)!) && isMissing(data, path)
 }
+
+/** The standard has no field for this. zod and arktype tell it in `code`, and valibot in `type`. */
+export function fitsNoMember(issue: StandardSchemaV1.Issue): boolean {
+  return String(Reflect.get(issue, 'code') ?? Reflect.get(issue, 'type')).endsWith('union')
+}

@@ -4,17 +4,9 @@ import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { isMissing, pathOf } from './missing-fields.js'
 import { encodeOutput } from './output-json.js'
-import {
-  TrialNote,
-  keptFieldsName,
-  markName,
-  markText,
-  outputVersion,
-  trialNoteName,
-} from './output-mark.js'
-import { OutputTrial } from './output-trial.js'
+import { keptFieldsName, markName, markText, outputVersion, trialNoteName } from './output-mark.js'
+import { type Trial, noteText, trialOf } from './output-trial.js'
 import { isSameOutput } from './same-output.js'
-import { SchemaError } from './schema-error.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
 declare class TextEncoder {
@@ -34,20 +26,16 @@ export function storedOutput(data: CheckedData): StoredForm {
   }
   if (/null|\{\}/.test(data.json)) refuseLostValues(data)
   const { json, kinds } = encoded(data)
-  const fit = fitAsInput(json, data)
+  const trial = trialOf(data.validate, data.output, () => dataOfJson(json))
+  const fit = json === data.json ? 'same' : fitAsInput(trial, data.output)
   const metadata = {
     // Earlier releases know no mark, and would transform the output again.
     schemaVersion: fit === 'same' ? versionField(version) : outputVersion(version),
     [markName]: markText(type, json, { version, kinds }),
     [keptFieldsName]: fit === 'complete' || undefined,
-    [trialNoteName]: fit === 'same' ? undefined : noteOf(data),
+    [trialNoteName]: noteText(trial),
   }
   return { json, metadata }
-}
-
-function noteOf({ output, validate }: CheckedData): string | undefined {
-  const trial = new OutputTrial(output, validate)
-  return TrialNote.textOf(trial.absent, trial.added() ?? [])
 }
 
 /** JSON has `null` or `{}` for these values. A schema may take that for 0, the year 1970, or an empty record. */
@@ -98,13 +86,8 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
  * What the schema makes of its own stored output: the `same` output again, or another result although the fields are
  * `complete`. Undefined if it misses a field or throws.
  */
-function fitAsInput(json: string, data: CheckedData): 'same' | 'complete' | undefined {
-  if (json === data.json) return 'same'
-  try {
-    return isSameOutput(data.output, data.validate(dataOfJson(json))) ? 'same' : 'complete'
-  } catch (error) {
-    if (!(error instanceof SchemaError)) return undefined
-    const lacksField = error.issues.some((issue) => isMissing(data.output, pathOf(issue)))
-    return lacksField ? undefined : 'complete'
-  }
+function fitAsInput({ verdict }: Trial, output: unknown): 'same' | 'complete' | undefined {
+  if (verdict === undefined) return undefined
+  if ('output' in verdict) return isSameOutput(output, verdict.output) ? 'same' : 'complete'
+  return verdict.issues.some((issue) => isMissing(output, pathOf(issue))) ? undefined : 'complete'
 }

@@ -96,7 +96,11 @@ describe('an append', () => {
       code: 'GOETHE_CONFLICT',
     })
     const [read] = await stored.read('*', { match: { tags: ['order:17'] } }).toArray()
-    expect(read?.metadata).toEqual({ user: 'lotte', schemaoutput: expect.any(String) })
+    expect(read?.metadata).toEqual({
+      user: 'lotte',
+      schemafields: '0:',
+      schemaoutput: expect.any(String),
+    })
   })
 })
 
