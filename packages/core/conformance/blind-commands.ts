@@ -113,5 +113,13 @@ export function blindCommandTests({ group, test }: Suite): void {
       await book(booked, { match })
       assertEqual((await eventsOf(log, 'b')).length, 3)
     })
+
+    test('allows a transfer to a topic that it does not read', async ({ log }) => {
+      await decide(log, 'a', { ...seats, match: { types: ['Deposited', 'Withdrawn'] } }, () => ({
+        events: [{ type: 'Withdrawn' }],
+        others: [{ topic: 'b', events: [{ type: 'Deposited' }] }],
+      }))
+      assertEqual((await eventsOf(log, 'b')).length, 1)
+    })
   })
 }

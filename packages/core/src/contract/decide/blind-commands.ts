@@ -71,8 +71,10 @@ export function checkUnreadEvents(
   if (!readsTopic(read, ownTopic) && fitting(events).length > 0) throw unreadTopic(ownTopic)
   if (others === undefined) return
   const isSeen = (unread: EventAttributes): boolean => {
-    const countsByType = query.items.some(({ types }) =>
-      types?.some(({ text }) => text === unread.type),
+    // Without tags, the topic tells whose event it is, as for the deposit of a transfer.
+    const countsByType = query.items.some(
+      (item) =>
+        item.types !== undefined && item.tags.length > 0 && isMatch({ items: [item] }, unread),
     )
     return [{ topic: ownTopic, events }, ...others]
       .filter(({ topic }) => readsTopic(read, topic))
@@ -90,7 +92,7 @@ function unreadTopic(topic: string): ArgumentError {
   return refusal(
     new ArgumentError(
       `An event of this command fits its 'match', but 'in' leaves out its topic '${topic}', so later commands ` +
-        "would ignore the event. Add the topic to 'in', or name only the 'types' that count in 'match'",
+        "would ignore the event. If it counts for this state, add the topic to 'in'. Otherwise narrow the 'types' or 'tags' of 'match'",
     ),
   )
 }
