@@ -61,5 +61,5 @@ it('is refused by programs that do not know the format', async () => {
   await using _ = log
   const format = await database.get('!meta!format', { valueEncoding: 'view' })
   // The low bits have `attributes`. The highest says that a byte with `fields` follows.
-  expect(format![0]! & 0x7f).toBe(2)
+  expect(Number(format![0]) & 0x7f).toBe(2)
 })
