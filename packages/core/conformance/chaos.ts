@@ -69,6 +69,7 @@ export function chaosTests({ group, test }: Suite): void {
         while (handled.size < total) {
           for await (const { event, ack, nack } of log.consumer('orders', 'mailer', {
             maxInFlight: 8,
+            retryDelayMs: 0,
           })) {
             const chance = random()
             if (chance < 0.1) await nack({ delayMs: 0 })
