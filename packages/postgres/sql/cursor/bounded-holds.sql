@@ -1,5 +1,5 @@
 -- The default hold of consumers and projections. It keeps an event until that is 14 days old, and
--- yields to a retention by bytes. What it does not keep counts as lost.
+-- yields to a retention by bytes. An unfinished event beyond these bounds counts as lost.
 
 -- Applies the { hold } or the { boundedHold } of a request. A bounded hold never replaces one
 -- without bounds. holds.sql explains the lock.
