@@ -137,11 +137,8 @@ async function fill(log: EventLogApi, random: () => number): Promise<Kept[]> {
         bytes: 1 + Math.floor(random() * 50),
       }))
       events.push(...pair)
-      entries.push({
-        topic,
-        time,
-        payloads: pair.map(({ tag, bytes }) => ({ tags: [tag], payload: 'x'.repeat(bytes) })),
-      })
+      for (const { id, tag, bytes } of pair)
+        entries.push({ topic, time: id, payloads: { tags: [tag], payload: 'x'.repeat(bytes) } })
     }
     await log.appendAll(entries)
   }

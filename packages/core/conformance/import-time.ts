@@ -1,3 +1,4 @@
+import { dateOf } from '../src/contract/clock.js'
 import { assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound, eventsOf, ids, payload, range, sequences } from './support.js'
@@ -18,7 +19,9 @@ export function importTimeTests({ group, test }: Suite): void {
       assertEqual(receipt.firstId, 123_456_789n)
     })
 
-    test("a time at or before the log's last id becomes the id after it", async ({ log }) => {
+    test("a time in the millisecond of the log's last id becomes the id after it", async ({
+      log,
+    }) => {
       const { lastId } = await log.append('past', payload('1'), { time: 5000n })
       const same = await log.append('past', payload('2'), { time: 5000n })
       const before = await log.append('other', payload('3'), { time: 4000n })
@@ -43,7 +46,8 @@ export function importTimeTests({ group, test }: Suite): void {
     test('up to a minute ahead of the clock is accepted', { needs: ['clock'] }, async (subject) => {
       const { log, clock } = subject
       const time = clock.now() + 60_000_000_000n
-      assertEqual((await log.append('past', payload('1'), { time })).firstId, time)
+      await log.append('past', payload('1'), { time })
+      assertEqual((await eventsOf(log, 'past'))[0]!.time, dateOf(time))
     })
 
     test(
@@ -92,22 +96,27 @@ export function importTimeTests({ group, test }: Suite): void {
       )
     })
 
-    test('an append that crosses intervals of the index is whole', async ({ log }) => {
-      // Its events lie on both sides of an hour, a nanosecond apart.
-      const time = BigInt(hourMs) * 1_000_000n - 2n
-      const payloads = range(1, 5).map((number) => payload(`${number}`))
-      await log.append('past', payloads, { time })
-      const events = await eventsOf(log, 'past')
-      assertEqual(
-        ids(events),
-        range(0, 4).map((index) => time + BigInt(index)),
-      )
-      assertEqual(
-        (await log.histogram('past')).map(({ count }) => count),
-        [2, 3],
-      )
-      await assertSound(log)
-    })
+    test(
+      'an append that crosses intervals of the index is whole',
+      { needs: ['clock'] },
+      async ({ log, clock }) => {
+        // Its events lie on both sides of an hour, a nanosecond apart.
+        const time = clock.now() + BigInt(hourMs) * 1_000_000n - 2n
+        clock.set(time)
+        const payloads = range(1, 5).map((number) => payload(`${number}`))
+        await log.append('past', payloads)
+        const events = await eventsOf(log, 'past')
+        assertEqual(
+          ids(events),
+          range(0, 4).map((index) => time + BigInt(index)),
+        )
+        assertEqual(
+          (await log.histogram('past')).map(({ count }) => count),
+          [2, 3],
+        )
+        await assertSound(log)
+      },
+    )
 
     test(
       'events of many intervals are found by their sequence',

@@ -155,19 +155,6 @@ export function positionTests({ group, test }: Suite): void {
       }
     })
 
-    test('an append warns if its time moves by more than a minute', async ({ log }) => {
-      const append = async (time: string): Promise<void> =>
-        void (await log.append('orders', time, { time: new Date(time) }))
-      await append('2019-05-03T12:00:59Z')
-      assertEqual(await printedBy(() => append('2019-05-03T12:00Z')), [])
-      // A server in this process warns too.
-      const codes = new Set(await printedBy(() => append('2019-05-03T11:59Z')))
-      assertEqual([...codes], ['GOETHE_TIME_MOVED'])
-      // Each server warns once. If two take turns, this call makes the next append reach the same one.
-      await log.topics()
-      assertEqual(await printedBy(() => append('2019-05-01')), [])
-    })
-
     test(
       'an append warns if the clock is far behind the last event',
       { needs: ['clock', 'inProcess'] },

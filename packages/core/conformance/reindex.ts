@@ -48,8 +48,8 @@ export function reindexTests({ group, test }: Suite): void {
         assertEqual((await subject.inProcess.status()).indexIntervalMs, ms)
         await assertSound(subject.log)
         const counted = new Map<number, number>()
-        for (const { id } of events) {
-          const start = Number(id / 1_000_000n) - (Number(id / 1_000_000n) % ms)
+        for (const { time } of events) {
+          const start = +time - (+time % ms)
           counted.set(start, (counted.get(start) ?? 0) + 1)
         }
         assertEqual(
