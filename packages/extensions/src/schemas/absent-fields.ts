@@ -1,5 +1,6 @@
 /** A Standard Schema does not list its fields. So this code watches which ones it looks for. */
 import { type Field, dataOfJson } from './data-fields.js'
+import { type WasInput, standInFor } from './input-kinds.js'
 import { isPlain } from './output-changes.js'
 
 /** Libraries look for these to learn what kind of value they have. */
@@ -30,7 +31,8 @@ interface FieldWatch {
   result(): Watched
 }
 
-export function watchFields(): FieldWatch {
+/** With `was`, the schema finds an empty object where the input had one that the data lacks. */
+export function watchFields(was?: WasInput): FieldWatch {
   const fields = new Map<string, Field>()
   const rereads: Field['places'] = []
   const watched = (value: unknown, path: readonly string[], name: string): unknown => {
@@ -43,6 +45,11 @@ export function watchFields(): FieldWatch {
     const note = (key: string | symbol): void => {
       if (typeof key !== 'string' || key in value || probes.has(key) || noted.has(key)) return
       noted.add(key)
+      const standIn = was && standInFor(`${name}.${key}`, was)
+      if (standIn !== undefined) {
+        value[key] = watched(standIn, [...path, key], `${name}.${key}`)
+        return
+      }
       const field = fields.get(`${name}.${key}`) ?? { name: `${name}.${key}`, places: [] }
       field.places.push({ path: [...path, key], value: undefined })
       fields.set(field.name, field)
@@ -50,9 +57,9 @@ export function watchFields(): FieldWatch {
     const read = new Set<string>()
     return new Proxy(value, {
       get(target, key): unknown {
+        note(key)
         const member: unknown = Reflect.get(target, key)
-        if (member === undefined) note(key)
-        else if (typeof key === 'string' && Object.hasOwn(target, key)) {
+        if (typeof key === 'string' && Object.hasOwn(target, key)) {
           if (read.has(key)) rereads.push({ path: [...path, key], value: member })
           read.add(key)
         }

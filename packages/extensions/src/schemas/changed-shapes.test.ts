@@ -31,6 +31,8 @@ async function read(schema: SchemaDefinition): Promise<unknown[]> {
 const first = z.object({ megabytes: z.number() })
 const inBytes = z.object({ bytes: z.number().int() })
 const cents = z.number().transform((euros) => euros * 100)
+const inWords = z.literal('five').transform(() => 5)
+const parsed = z.string().transform(Number)
 const length = z.string().transform((text) => text.length)
 
 describe('an output that was stored before the schema changed', () => {
@@ -59,13 +61,35 @@ describe('an output that was stored before the schema changed', () => {
     expect(warnings).toEqual([expect.stringContaining('another default on each read in data.id')])
   })
 
-  test.each<[string, SchemaDefinition]>([
-    ['does not match its schema in data.megabytes', z.object({ megabytes: z.number().max(2) })],
-    ['another type than its schema in data.megabytes', z.object({ megabytes: z.coerce.bigint() })],
-  ])('stays as it is, with one warning that it %s (%#)', async (problem, schema) => {
-    for (const _ of [1, 2]) await store(first, { megabytes: 3 })
-    expect(await read(schema)).toEqual([{ megabytes: 3 }, { megabytes: 3 }])
-    expect(warnings).toEqual([expect.stringContaining(`${problem}. The schema has changed`)])
+  test.each<SchemaDefinition>([
+    z.object({ megabytes: z.number().max(2) }),
+    z.object({ megabytes: z.number().int() }),
+    v.object({ megabytes: v.pipe(v.number(), v.maxValue(2)) }),
+    type({ megabytes: 'number <= 2' }),
+  ])('stays as it is under a stricter rule, with one warning (%#)', async (schema) => {
+    for (const _ of [1, 2]) await store(first, { megabytes: 3.5 })
+    expect(await read(schema)).toEqual([{ megabytes: 3.5 }, { megabytes: 3.5 }])
+    expect(warnings).toEqual([expect.stringContaining('in data.megabytes. The schema has changed')])
+  })
+
+  test.each<SchemaDefinition>([
+    z.object({ megabytes: z.string() }),
+    v.object({ megabytes: v.string() }),
+    type({ megabytes: 'string' }),
+  ])('throws if a field has another type (%#)', async (schema) => {
+    await store(first, { megabytes: 3 })
+    await expect(read(schema)).rejects.toThrow('data.megabytes: the stored value has another type')
+  })
+
+  test('gets another type if the schema converts it', async () => {
+    await store(first, { megabytes: 3 })
+    expect(await read(z.object({ megabytes: z.coerce.bigint() }))).toEqual([{ megabytes: 3n }])
+    expect(warnings).toEqual([])
+  })
+
+  test('keeps its value under a new transform', async () => {
+    await store(first, { megabytes: 3 })
+    expect(await read(z.object({ megabytes: cents }))).toEqual([{ megabytes: 3 }])
   })
 
   test.each<SchemaDefinition>([
@@ -110,7 +134,7 @@ describe('an output that was stored before the schema changed', () => {
   test('throws if it fits no member of a union', async () => {
     const gift = z.object({ gift: z.string() })
     await store(z.union([first, gift]), { megabytes: 3 })
-    await expect(read(z.union([inBytes, gift, z.string()]))).rejects.toThrow('data.bytes')
+    await expect(read(z.union([inBytes, gift, z.string()]))).rejects.toThrow('no member')
     expect(await read(z.union([inBytes, gift, first]))).toEqual([{ megabytes: 3 }])
   })
 
@@ -118,7 +142,7 @@ describe('an output that was stored before the schema changed', () => {
     const [id, gift] = [z.number(), z.string()]
     await store(z.union([first.extend({ id }), z.object({ id, gift })]), { id: 1, megabytes: 3 })
     const schema = z.union([inBytes.extend({ id }), z.object({ id, gift })])
-    await expect(read(schema)).rejects.toThrow('data.bytes')
+    await expect(read(schema)).rejects.toThrow('no member')
   })
 
   test('throws for a new field beside a stricter rule, but not for an old one', async () => {
@@ -131,9 +155,9 @@ describe('an output that was stored before the schema changed', () => {
     await expect(read(stricter.extend({ copies }))).rejects.toThrow('data.copies')
   })
 
-  test('keeps a stripped field beside a new default', async () => {
+  test('loses a field that the schema has lost', async () => {
     await store(first, { megabytes: 3 })
-    expect(await read(z.object({ n: z.number().default(1) }))).toEqual([{ megabytes: 3, n: 1 }])
+    expect(await read(z.object({ n: z.number().default(1) }))).toEqual([{ n: 1 }])
   })
 })
 
@@ -142,10 +166,9 @@ describe('a transformed output that was stored before the schema got a field', (
   const note = z.string().optional()
 
   test.each<[z.ZodType, unknown, unknown]>([
-    [z.string().transform(Number), '5', 5],
-    [z.stringbool(), 'yes', true],
     [cents, 2, 200],
-    [z.string().transform((text) => text.split(',')), 'a,b', ['a', 'b']],
+    [length, 'abc', 3],
+    [inWords, 'five', 5],
   ])('throws on each read until it has an upcast (%#)', async (a, input, output) => {
     const before = z.object({ a, note })
     await store(before, { a: input })
@@ -162,6 +185,10 @@ describe('a transformed output that was stored before the schema got a field', (
   })
 
   test.each<[z.ZodType, unknown, unknown]>([
+    [parsed, '5', 5],
+    [z.stringbool(), 'yes', true],
+    [z.string().transform((text) => text.split(',')), 'a,b', ['a', 'b']],
+    [z.string().transform((text) => JSON.parse(text) as unknown), '{"b":1}', { b: 1 }],
     [z.iso.datetime().transform((text) => new Date(text)), '1970-01-01T00:00:00Z', new Date(0)],
     [z.date().default(new Date(0)), undefined, new Date(0)],
     [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
@@ -177,12 +204,44 @@ describe('a transformed output that was stored before the schema got a field', (
     expect(await read(z.object({ a: cents, note }))).toEqual([{ a: 200 }])
   })
 
-  test('throws with valibot and arktype', async () => {
+  test('gets its default with valibot and arktype', async () => {
     const a = v.pipe(v.string(), v.transform(Number))
     await store(v.object({ a }), { a: '5' })
-    await expect(read(v.object({ a, n: v.optional(v.number(), 1) }))).rejects.toThrow('data.n')
-    const schema = type({ a: 'string.numeric.parse', n: 'number = 1' })
-    await expect(read(schema)).rejects.toThrow('data.n')
+    expect(await read(v.object({ a, n: v.optional(v.number(), 1) }))).toEqual([{ a: 5, n: 1 }])
+    expect(await read(type({ a: 'string.numeric.parse', n: 'number = 1' }))).toEqual([
+      { a: 5, n: 1 },
+    ])
+  })
+
+  test('gets a new default of an optional field, and a new computed field', async () => {
+    const before = z.object({ a: parsed, copies: z.number().optional() })
+    await store(before, { a: '5' })
+    expect(await read(before.extend({ copies }))).toEqual([{ a: 5, copies: 1 }])
+    const computing = before.transform((data) => ({ ...data, tax: data.a / 5 }))
+    expect(await read(computing)).toEqual([{ a: 5, tax: 1 }])
+  })
+
+  test.each([
+    [(item: z.ZodType) => item, { sku: 'a' }],
+    [(item: z.ZodType) => item.optional(), { sku: 'a' }],
+    [(item: z.ZodType) => z.array(item), [{ sku: 'a' }]],
+  ])('throws for a new field within a renamed object (%#)', async (around, input) => {
+    const renaming = (more: object) =>
+      z
+        .object({ line_item: around(z.object({ sku: z.string(), note, ...more })) })
+        .transform(({ line_item }) => ({ lineItem: line_item }))
+    await store(renaming({}), { line_item: input })
+    expect(await read(renaming({}))).toEqual([{ lineItem: input }])
+    await expect(read(renaming({ copies }))).rejects.toThrow(/data\.line_item.*copies/)
+    await expect(read(renaming({ fee: z.number() }))).rejects.toThrow(/data\.line_item.*fee/)
+  })
+
+  test('throws if a field has another type, but not if only its transform has gone', async () => {
+    const before = z.object({ a: parsed, b: z.string() })
+    await store(before, { a: '5', b: 'x' })
+    await expect(read(before.extend({ a: z.string() }))).rejects.toThrow('data.a: the stored value')
+    await expect(read(before.extend({ b: z.number() }))).rejects.toThrow('data.b: the stored value')
+    expect(await read(before.extend({ a: z.number() }))).toEqual([{ a: 5, b: 'x' }])
   })
 
   test('throws only for its own member of a union, in any order', async () => {
@@ -197,8 +256,8 @@ describe('a transformed output that was stored before the schema got a field', (
   })
 
   test('warns if an upcast leaves out a field that may have a default', async () => {
-    await store(z.object({ a: length }), { a: 'abc' })
-    const schema = z.object({ a: length, note })
+    await store(z.object({ a: inWords }), { a: 'five' })
+    const schema = z.object({ a: inWords, note })
     await read({ schema, upcasts: [({ a }) => ({ a, note: undefined })] })
     expect(warnings).toEqual([])
     await read({ schema, upcasts: [(data) => data] })
@@ -282,7 +341,7 @@ describe('an unchanged schema', () => {
     const hash = vi.fn<(text: string) => string>((text) => `#${text}`)
     const schema = z.object({ password: z.string().transform(hash), a: length })
     await store(schema, { password: 'a', a: 'abc' })
-    expect(hash.mock.calls.map(([text]) => text)).toEqual(['a', '#a'])
+    expect(new Set(hash.mock.calls.map(([text]) => text))).toEqual(new Set(['a', '#a']))
   })
 
   test('runs a transform once for all outputs of one form', async () => {

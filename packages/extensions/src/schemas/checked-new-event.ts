@@ -46,14 +46,13 @@ export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent):
   } catch (error) {
     throw asRefusal(error)
   }
-  const validate = (other: unknown): unknown => schema.validate(other, subject)
   const form = formOf({
     type: type!,
     version: schema.version,
     json,
     given: given.data,
     output: data,
-    validate,
+    run: schema.run,
   })
   // The log checks `data`, but it gets only a payload if the schema changes something.
   if (form.json !== json) checkKeptInJson('data', given.data, type)

@@ -1,17 +1,13 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import { type OldOutput, OutputCheck } from './output-check.js'
+import type { OldOutput } from './old-output.js'
+import { OutputCheck } from './output-check.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
-import {
-  type OutputMark,
-  keptFieldsName,
-  markOf,
-  outputVersion,
-  trialNoteName,
-} from './output-mark.js'
+import { type OutputMark, markOf, outputVersion, trialNoteName } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
 import { NewerVersionError, SchemaError } from './schema-error.js'
+import { type Run, runOf } from './verdict.js'
 
 /**
  * Turns data of one version of a schema into data of the next one. It gets an output and returns an output. For an
@@ -108,6 +104,8 @@ export function schemasOf(type: string, definition: SchemaDefinition): TypeSchem
 
 /** The schema of one type of event, with its versions. */
 export class EventSchema {
+  /** Runs the present schema for a trial, which must not throw. */
+  readonly run: Run
   readonly #type: string
   readonly #schema: StandardSchemaV1
   readonly #upcasts: readonly Upcast[]
@@ -154,7 +152,8 @@ export class EventSchema {
     }
     this.#output = output
     this.#earlier = earlier
-    this.#check = new OutputCheck(type, (data) => this.validate(data, 'The data'))
+    this.run = runOf(schema)
+    this.#check = new OutputCheck(type, this.run)
     this.#tags = tags
     this.#type = type
     this.#schema = schema
@@ -271,18 +270,16 @@ export class EventSchema {
     if (mark !== undefined) {
       const wasOwnInput = event.metadata?.['schemaVersion'] !== outputVersion(mark.version)
       const value = present(outputOf(event, mark, subject))
-      // The headers of a CloudEvent turn the field into text.
-      const hadAllFields = wasOwnInput || String(event.metadata?.[keptFieldsName]) === 'true'
       const noted = event.metadata?.[trialNoteName]
       const note = typeof noted === 'string' ? noted : undefined
-      return checked({ value, subject, isUpcast, wasOwnInput, hadAllFields, note })
+      return checked({ value, subject, isUpcast, wasOwnInput, note })
     }
     const earlier = this.#earlier?.[Number(version) - 1]
     if (earlier === undefined) return this.validate(present(event.data), subject)
     const output = this.validate(event.data, subject, earlier)
     const wasOwnInput = hasJson(output, event.data)
     const value = present(output)
-    return checked({ value, subject, isUpcast, wasOwnInput, hadAllFields: wasOwnInput })
+    return checked({ value, subject, isUpcast, wasOwnInput })
   }
 
   #checked(old: OldOutput): unknown {

@@ -5,6 +5,7 @@ import { type Field, dataOfJson, fieldsBeyond, valueAt, withFields } from './dat
 import type { EventSchema } from './event-schema.js'
 import { isObject } from './same-output.js'
 import type { CheckedData } from './stored-form.js'
+import { outputIn } from './verdict.js'
 
 type Validate = (data: unknown) => unknown
 
@@ -14,19 +15,18 @@ type Validate = (data: unknown) => unknown
  */
 export function refuseNewerFields(
   later: readonly Validate[],
-  { type, json, output, validate }: CheckedData,
+  { type, json, output, run }: CheckedData,
   upcast: (data: unknown) => unknown,
 ): void {
   const dropped = fieldsBeyond(dataOfJson(json), output)
-  const lost = [
-    ...dropped,
-    ...replacedFields(json, output, () => upcast(validate(dataOfJson(json)))),
-  ]
+  // An upcast may change its argument.
+  const copy = (): unknown => outputIn(run(dataOfJson(json)))
+  const lost = [...dropped, ...replacedFields(json, output, () => upcast(copy()))]
   if (lost.length === 0) return
   // A schema looks for the fields that it has, even in data that it refuses.
   const rest = withFields(json, lost, () => undefined)
   const namesOf = (schema: Validate): string[] => absentFields(rest, schema).map(({ name }) => name)
-  const own = new Set(namesOf(validate))
+  const own = new Set(namesOf(run))
   const newer = new Set(
     later.flatMap((schema) => [...namesOf(schema), ...keptBy(schema, json, dropped)]),
   )

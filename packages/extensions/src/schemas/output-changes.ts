@@ -1,12 +1,16 @@
 /** Compares a stored output with what a schema makes of it. */
-import type { Path } from './missing-fields.js'
+import { type Issue, type Path, pathOf } from './verdict.js'
 import { isObject, isSameOutput } from './same-output.js'
 
 /** The usual case, which needs no names of fields. */
-export function isSameLeaves(value: unknown, output: unknown): boolean {
+export function isEqual(value: unknown, output: unknown): boolean {
+  if (value === output) return true
   if (!isPlain(value) || !isPlain(output)) return !isChanged(value, output)
   if (Array.isArray(value) !== Array.isArray(output)) return false
-  return Object.keys(output).every((key) => isSameLeaves(value[key], output[key]))
+  return (
+    Object.keys(output).every((key) => isEqual(value[key], output[key])) &&
+    Object.keys(value).every((key) => Object.hasOwn(output, key) || value[key] === undefined)
+  )
 }
 
 /** The places where both have a value, and these differ. */
@@ -46,9 +50,16 @@ function kindOf(value: unknown): string {
 }
 
 export function isPlain(value: unknown): value is Record<string, unknown> {
-  return isObject(value) && (Array.isArray(value) || kindOf(value) === 'Object')
+  return (
+    isObject(value) &&
+    (Array.isArray(value) || Object.prototype.toString.call(value) === '[object Object]')
+  )
 }
 
 export function nameOf(path: Path): string {
   return `data${path.map((key) => (typeof key === 'number' ? '[]' : `.${String(key)}`)).join('')}`
+}
+
+export function fieldOf(issue: Issue): string {
+  return nameOf(pathOf(issue))
 }

@@ -1,220 +1,211 @@
 /**
- * Compares an old output with the present schema. A Standard Schema checks only inputs, so this code passes the output
- * as an input. A refusal may therefore come from a transform or from a stricter rule, and causes only a warning. But
- * a field that readers would miss is an error, because a balance of NaN passes each check.
+ * Fits an old output to the present schema, or throws SchemaError. No transform changes a value a second time. A field
+ * that readers would miss is an error, because a balance of NaN passes each check. A stricter rule causes only a warning.
  */
 import { warn } from '@goethe/core/internal'
-import { type Field, fieldsBeyond, setFields, valueAt } from './data-fields.js'
-import { type Path, fitsNoMember, isBroken, isMissing, pathOf } from './missing-fields.js'
+import { type Field, setFields, valueAt } from './data-fields.js'
 import { NamedFields } from './named-fields.js'
-import { changesOf, formOf, isSameLeaves, nameOf } from './output-changes.js'
-import { decodeOutput, encodeOutput } from './output-json.js'
-import {
-  type Trial,
-  type Verdict,
-  asJson,
-  trialOf,
-  triesMoreMembers,
-  unnoted,
-  verdictOf,
-} from './output-trial.js'
+import { Comparison, type OldOutput, copyOf } from './old-output.js'
+import { changesOf, fieldOf, formOf, isEqual, nameOf } from './output-changes.js'
+import type { Finding, Trial } from './output-trial.js'
 import { SchemaError } from './schema-error.js'
+import { type Issue, type Run, isBroken, isMissing, isOfType, issuesOf, pathOf } from './verdict.js'
 
 /** A transform may be slow, as a password's hash is. So the check remembers this many forms that need nothing. */
 const formsMax = 100
 
-/** A stored output, or what upcasts have made of one. */
-export interface OldOutput {
-  readonly value: unknown
-  /** Names the event, as the beginning of a sentence. */
-  readonly subject: string
-  readonly isUpcast: boolean
-  /** The schema of the append returned this output for the stored JSON too. */
-  readonly wasOwnInput: boolean
-  /** The output had every field that the schema of the append required as input. */
-  readonly hadAllFields: boolean
-  /** What the append has noted of its trial, if anything. */
-  readonly note?: string | undefined
+const withOutput = "declare the event with a schema as 'output'"
+
+const problems = {
+  missing: (advice: string) =>
+    `this required field has no value. ${advice}. If the schema takes the field only as input, ${withOutput}`,
+  mistyped: (advice: string) =>
+    `the stored value has another type, or fits no member of its union. ${advice}, or ${withOutput}`,
+  unknown: (advice: string) =>
+    'the event lacks this field, and the schema refuses or changes other values, so its default is unknown. ' +
+    `${advice}, or ${withOutput}`,
 }
 
 export class OutputCheck {
   readonly #type: string
-  readonly #validate: (data: unknown) => unknown
+  readonly #run: Run
   readonly #named = new NamedFields()
   /** Each form holds only for the values by which its unions have chosen their members. */
   readonly #forms: { readonly form: string; readonly rereads: Trial['rereads'] }[] = []
 
-  /** `validate` runs the present schema, and throws SchemaError if the data does not match. */
-  constructor(type: string, validate: (data: unknown) => unknown) {
+  constructor(type: string, run: Run) {
     this.#type = type
-    this.#validate = validate
+    this.#run = run
   }
 
-  /**
-   * Returns the output with new defaults. Throws SchemaError if a required field is missing, or a new one whose value it
-   * cannot tell. Warns once for each other field that does not fit.
-   */
   checked(old: OldOutput): unknown {
-    const { value, isUpcast, hadAllFields, note } = old
-    if (old.wasOwnInput) return this.#compared(old, this.#completeVerdictOn(old))
-    const form = `${isUpcast} ${hadAllFields} ${note} ${formOf(value)}`
+    const { value, isUpcast, wasOwnInput, note } = old
+    if (wasOwnInput) return this.#compared(new Comparison(old, this.#run))
+    const form = `${isUpcast} ${note} ${formOf(value)}`
     const isKnown = this.#forms.some(
       (known) =>
         known.form === form && known.rereads.every((one) => valueAt(value, one.path) === one.value),
     )
     if (isKnown) return value
-    const trial = trialOf(this.#validate, value)
-    const verdict = this.#completeVerdictOn(old, trial)
-    const news = [...unnoted(note, 'absent', trial.absent), ...unnoted(note, 'added', trial.added)]
-    const result = isUpcast || news.length > 0 ? this.#compared(old, verdict, trial) : value
-    // Another list of the same form may have other members in other places.
-    const hasListOfUnions = trial.rereads.some(({ path }) => path.some((key) => /^\d+$/.test(key)))
-    if (result === value && !hasListOfUnions) {
-      this.#forms.unshift({ form, rereads: trial.rereads })
-      this.#forms.splice(formsMax)
-    }
+    const comparison = new Comparison(old, this.#run)
+    const result = this.#compared(comparison)
+    if (result === value && comparison.isPossible) this.#remember(form, comparison.trial)
     return result
   }
 
-  #compared(old: OldOutput, verdict: Verdict, earlierTrial?: Trial): unknown {
-    const { value, isUpcast, wasOwnInput, note } = old
-    if (wasOwnInput && 'output' in verdict && isSameLeaves(value, verdict.output)) return value
-    const trial = (): Trial => (earlierTrial ??= trialOf(this.#validate, value))
-    // An upcast may say with `undefined` that an optional field has no value.
-    const unknown = (): Field[] =>
-      unnoted(note, 'absent', trial().absent).filter(
-        ({ places }) => !places.every(({ path }) => isBroken(value, path)),
-      )
-    const isNoted = note !== undefined && !isUpcast
-
-    if ('issues' in verdict) {
-      const unions = verdict.issues.filter(fitsNoMember).map((issue) => `${nameOf(pathOf(issue))}.`)
-      const isCertain = isNoted && !(wasOwnInput && triesMoreMembers(note, trial()))
-      const isInUnion = ({ name }: Field): boolean =>
-        wasOwnInput && !isUpcast && unions.some((union) => name.startsWith(union))
-      refuseNew(old, isCertain ? unknown() : unknown().filter(isInUnion))
-      const refused = verdict.issues.map((issue) => nameOf(pathOf(issue)))
-      if (wasOwnInput) this.#warn(old, refused, 'does not match its schema in')
-      else if (note !== undefined) this.#warn(old, namesOf(unknown()), 'may lack a default in')
-      return value
-    }
-
-    const { output } = verdict
-    const changes = changesOf(value, output)
-    if (wasOwnInput || isUpcast) {
-      const retyped = changes.filter((change) => change.isRetyped).map(({ path }) => nameOf(path))
-      this.#warn(old, retyped, 'has another type than its schema in')
-    }
-    const all = fieldsBeyond(output, value)
-    const added = unnoted(note, 'added', all)
-    // The result may then come from another member of a union, or from a transform that renames fields.
-    const isOther = added.length < all.length || fieldsBeyond(value, output).length > 0
-    if (isOther && isNoted && !wasOwnInput) refuseNew(old, [...added, ...unknown()])
-    if (added.length === 0) return value
-    const mayFill = wasOwnInput
-      ? !isOther || !triesMoreMembers(note, trial())
-      : !isOther && (isNoted || isUpcast)
-    if (mayFill && changes.length === 0) return this.#withDefaults(old, output)
-    if (mayFill) {
-      const asked = namesOf(unknown())
-      refuseNew(old, isUpcast ? added.filter(({ name }) => asked.includes(name)) : added)
-    }
-    this.#warn(old, namesOf(added), 'lacks')
-    return value
-  }
-
-  /** For an output whose values the schema leaves as they are. Fields that it strips stay. */
-  #withDefaults(old: OldOutput, output: unknown): unknown {
-    const verdict = this.#verdictOn(old.value)
-    // The output of a trial may have proxies.
-    const again = 'output' in verdict ? verdict.output : output
-    const unstable = changesOf(output, again).map(({ path }) => nameOf(path))
-    this.#warn(old, unstable, 'gets another default on each read in')
-    return setFields(copyOf(old.value), fieldsBeyond(again, old.value))
-  }
-
-  /** Throws if a required field is missing, and gives no warning. */
+  /** Throws if the result of an upcast lacks a required field, and gives no warning. */
   assertComplete(old: OldOutput): void {
-    this.#completeVerdictOn(old)
+    const comparison = new Comparison(old, this.#run)
+    if (comparison.isPossible) refuseIncomplete(comparison, issuesOf(comparison.verdict()))
   }
 
-  #completeVerdictOn(old: OldOutput, trial?: Trial): Verdict {
-    const { value, isUpcast, hadAllFields } = old
-    const verdict = this.#verdictOn(value, trial)
-    const missing = ('issues' in verdict ? verdict.issues : [])
-      .map(pathOf)
-      .filter((path) => (hadAllFields ? isMissing(value, path) : isUpcast && isBroken(value, path)))
-    refuse(
-      old,
-      missing,
-      `this required field has no value. ${adviceFor(isUpcast)}. If the schema takes the field only as input, ` +
-        "declare the event with a schema as 'output'",
-    )
-    return verdict
+  #remember(form: string, { rereads }: Trial): void {
+    // Another list of the same form may have other members of a union in other places.
+    if (rereads.some(({ path }) => path.some((key) => /^\d+$/.test(key)))) return
+    this.#forms.unshift({ form, rereads })
+    this.#forms.splice(formsMax)
   }
 
-  /**
-   * A field may take a Date as text or as it is. So it counts as refused only if it takes neither. The JSON comes
-   * first, as in an append, because a union may choose another member for a Date.
-   */
-  #verdictOn(value: unknown, trial?: Trial): Verdict {
-    const ofJson = trial ? trial.verdict : verdictOf(this.#validate, () => asJson(value))
-    const isTaken = ofJson !== undefined && 'output' in ofJson
-    if (isTaken && !changesOf(value, ofJson.output).some((one) => one.isRetyped)) return ofJson
-    const asItIs = verdictOf(this.#validate, () => copyOf(value))
-    if (isTaken) {
-      const isWhole = asItIs && 'output' in asItIs && isSameLeaves(asItIs.output, value)
-      return isWhole ? asItIs : ofJson
+  #compared(comparison: Comparison): unknown {
+    const { value, isUpcast, wasOwnInput } = comparison.old
+    if (isUpcast) return comparison.isPossible ? this.#ofUpcast(comparison) : value
+    return wasOwnInput ? this.#ofInput(comparison) : this.#ofTransform(comparison)
+  }
+
+  /** The output was an input too. So the present schema decides, except that it changes no value within its type. */
+  #ofInput(comparison: Comparison): unknown {
+    const { old, note } = comparison
+    const verdict = comparison.verdict()
+    const isOtherMember = (): boolean => note?.triesMoreMembers(comparison.trial) === true
+    if ('issues' in verdict) {
+      const issues = issuesOf(verdict)
+      refuseIncomplete(comparison, issues)
+      refuse(old, 'mistyped', issues.filter(isOfType).map(fieldOf))
+      if (note && !isOtherMember())
+        refuse(old, 'unknown', note.newFields(comparison.trial, ['absent']))
+      this.#warn(old, 'does not match its schema in', issues.map(fieldOf))
+      return old.value
     }
-    if (ofJson === undefined || asItIs === undefined) return asItIs ?? ofJson ?? { issues: [] }
-    if ('output' in asItIs) return asItIs
-    const names = new Set(ofJson.issues.map((issue) => nameOf(pathOf(issue))))
-    return { issues: asItIs.issues.filter((issue) => names.has(nameOf(pathOf(issue)))) }
+    if (isEqual(old.value, verdict.output)) return old.value
+    const { added, lost, changed, retyped } = comparison.differences(verdict.output)
+    if (lost.length > 0 && isOtherMember()) {
+      this.#warn(old, 'does not match its schema in', lost)
+      return old.value
+    }
+    if (changed.length === 0) {
+      if (added.length > 0) this.#warnOfUnstable(comparison, verdict.output)
+      return verdict.output
+    }
+    refuse(old, 'unknown', namesOf(added))
+    refuse(old, 'mistyped', retyped)
+    return old.value
   }
 
-  #warn({ subject, isUpcast }: OldOutput, fields: readonly string[], problem: string): void {
+  /** A transform has made the output, so the schema may refuse or change it. Only what is new since the append counts. */
+  #ofTransform(comparison: Comparison): unknown {
+    const { old, note } = comparison
+    const fresh = (...findings: Finding[]): string[] =>
+      note?.newFields(comparison.trial, findings) ?? []
+    const [newFields, newTypes] = [fresh('absent', 'added', 'missing'), fresh('mistyped')]
+    if (note && newFields.length + newTypes.length === 0) return old.value
+    const verdict = comparison.verdict()
+    const isNewType = (name: string): boolean => newTypes.includes(name)
+    if ('issues' in verdict) {
+      refuse(old, 'missing', fresh('missing'))
+      refuse(old, 'unknown', newFields)
+      refuse(old, 'mistyped', issuesOf(verdict).map(fieldOf).filter(isNewType))
+      return old.value
+    }
+    const { added, lost, changed, retyped } = comparison.differences(verdict.output)
+    refuse(old, 'mistyped', retyped.filter(isNewType))
+    const defaults = added.filter(({ name }) => note?.isNew('added', name) ?? true)
+    if (lost.length + changed.length + retyped.length === 0)
+      return this.#filled(comparison, verdict.output, defaults)
+    if (note === undefined) this.#warn(old, 'lacks', namesOf(defaults))
+    // With lost fields, the result may come from another member of a union, or from a transform that renames them.
+    else refuse(old, 'unknown', lost.length > 0 ? newFields : namesOf(defaults))
+    return old.value
+  }
+
+  /** An upcast must return the whole output. The note is of another version, so it cannot tell which fields are new. */
+  #ofUpcast(comparison: Comparison): unknown {
+    const { old, note } = comparison
+    const verdict = comparison.verdict()
+    if ('issues' in verdict) {
+      const issues = issuesOf(verdict)
+      refuseIncomplete(comparison, issues)
+      if (old.wasOwnInput) this.#warn(old, 'does not match its schema in', issues.map(fieldOf))
+      else if (note) this.#warn(old, 'may lack a default in', comparison.unsetFields())
+      return old.value
+    }
+    if (isEqual(old.value, verdict.output)) return old.value
+    const { added, lost, changed, retyped } = comparison.differences(verdict.output)
+    this.#warn(old, 'has another type than its schema in', retyped)
+    if (added.length === 0) return old.value
+    if (lost.length === 0 || old.wasOwnInput) {
+      if (changed.length + retyped.length === 0)
+        return this.#filled(comparison, verdict.output, added)
+      const unset = comparison.unsetFields()
+      refuse(
+        old,
+        'unknown',
+        namesOf(added).filter((name) => unset.includes(name)),
+      )
+    }
+    this.#warn(old, 'lacks', namesOf(added))
+    return old.value
+  }
+
+  #filled(comparison: Comparison, output: unknown, defaults: readonly Field[]): unknown {
+    const { value } = comparison.old
+    if (defaults.length === 0) return value
+    this.#warnOfUnstable(comparison, output)
+    return setFields(copyOf(value), defaults)
+  }
+
+  #warnOfUnstable(comparison: Comparison, output: unknown): void {
+    const again = comparison.verdict()
+    const unstable = 'output' in again ? changesOf(output, again.output) : []
+    const names = unstable.map(({ path }) => nameOf(path))
+    this.#warn(comparison.old, 'gets another default on each read in', names)
+  }
+
+  #warn(old: OldOutput, problem: string, fields: readonly string[]): void {
     if (fields.length === 0) return
     const names = this.#named.add(this.#type, [...new Set(fields)])
     if (names.length === 0) return
     warn(
       'GOETHE_SCHEMA_MISMATCH',
-      `${subject} ${problem} ${names.join(', ')}. ${adviceFor(isUpcast)}. To replace this warning with an exact check that ` +
-        "throws SchemaError, declare the event with a schema as 'output'.",
+      `${old.subject} ${problem} ${names.join(', ')}. ${adviceFor(old)}. To replace this warning with an exact check that ` +
+        `throws SchemaError, ${withOutput}.`,
       // `NamedFields` has left out the repetitions.
       { scope: {} },
     )
   }
 }
 
-function refuseNew(old: OldOutput, fields: readonly Field[]): void {
-  refuse(
-    old,
-    fields.map(({ places }) => places[0]!.path),
-    'the event lacks this field, and the schema refuses or changes other values, so its default is unknown. ' +
-      `${adviceFor(old.isUpcast)}, or declare the event with a schema as 'output'`,
-  )
+/** If the output has always lacked a field that its schema requires, only a broken value is sure to be wrong. */
+function refuseIncomplete({ old, note }: Comparison, issues: readonly Issue[]): void {
+  const isWrong = old.wasOwnInput || note?.hadAllFields ? isMissing : isBroken
+  const wrong = issues.filter((issue) => isWrong(old.value, pathOf(issue)))
+  refuse(old, 'missing', wrong.map(fieldOf))
 }
 
-/** Throws SchemaError if there are paths. */
-function refuse({ subject }: OldOutput, paths: readonly Path[], message: string): void {
-  if (paths.length === 0) return
-  throw new SchemaError(
-    subject,
-    paths.map((path, at) => ({ message: at === 0 ? message : 'it has no value either', path })),
-  )
+/** Throws SchemaError if there are fields. */
+function refuse(old: OldOutput, problem: keyof typeof problems, fields: readonly string[]): void {
+  if (fields.length === 0) return
+  const issues = [...new Set(fields)].map((name, at) => ({
+    message: at === 0 ? problems[problem](adviceFor(old)) : 'the same applies',
+    path: name.replaceAll('[]', '.[]').split('.').slice(1),
+  }))
+  throw new SchemaError(old.subject, issues)
 }
 
 function namesOf(fields: readonly Field[]): string[] {
   return fields.map(({ name }) => name)
 }
 
-/** A transform may change its argument. Throws for what the log could not store, such as a circle. */
-function copyOf(value: unknown): unknown {
-  const { json, kinds } = encodeOutput(value)
-  return decodeOutput(json, kinds)
-}
-
-function adviceFor(isUpcast: boolean): string {
+function adviceFor({ isUpcast }: OldOutput): string {
   return isUpcast
     ? 'Correct the upcasts: they must return the whole output of the present schema'
     : 'The schema has changed since the append, so add an upcast'

@@ -103,25 +103,35 @@ function encodeMembers(value: object, place: string, outer: Set<object>): Encode
   if (symbols.some((key) => Object.prototype.propertyIsEnumerable.call(value, key))) {
     throw new TypeError(`${place} has a symbol as a key`)
   }
-  const members = Object.entries(value).map(([key, member]) => {
-    return { key, ...encodeOutput(member, `${place}.${key}`, outer) }
-  })
-  const json = Array.isArray(value)
-    ? members.map((member) => member.json)
-    : Object.fromEntries(members.map((member) => [member.key, member.json]))
-  return { json, kinds: kindsOf(members.filter((member) => member.json !== null)) }
+  const json = (Array.isArray(value) ? [...value] : { ...value }) as Record<string, unknown>
+  const keys = Object.keys(json)
+  const special: [key: string, kinds: Kinds][] = []
+  for (const key of keys) {
+    if (isJsonLeaf(json[key])) continue
+    const encoded = encodeOutput(json[key], `${place}.${key}`, outer)
+    json[key] = encoded.json
+    if (encoded.kinds !== null) special.push([key, encoded.kinds])
+  }
+  if (special.length === 0) return { json, kinds: null }
+  const members = Object.values(json).filter((member) => member !== null)
+  const mayShare = special.length === members.length && !members.includes(undefined)
+  return {
+    json,
+    kinds: (mayShare ? sharedKinds(special) : undefined) ?? Object.fromEntries(special),
+  }
+}
+
+function isJsonLeaf(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0)
+  return typeof value === 'string' || typeof value === 'boolean' || value === null
 }
 
 /** Members of one kind share it, so the kinds of a long list stay short. */
-function kindsOf(members: readonly (Encoded & { readonly key: string })[]): Kinds {
-  const special = members.filter(({ kinds }) => kinds !== null)
-  if (special.length === 0) return null
-  const first = JSON.stringify(special[0]!.kinds)
-  const areAlike = members.every(({ json, kinds }) => {
-    return json !== undefined && JSON.stringify(kinds) === first
-  })
-  if (areAlike && members.length > 1) return ['each', special[0]!.kinds]
-  return Object.fromEntries(special.map(({ key, kinds }) => [key, kinds]))
+function sharedKinds(members: readonly [key: string, kinds: Kinds][]): Kinds | undefined {
+  if (members.length < 2) return undefined
+  const [, kinds] = members[0]!
+  const first = JSON.stringify(kinds)
+  return members.every(([, other]) => JSON.stringify(other) === first) ? ['each', kinds] : undefined
 }
 
 /** Any writer can choose the keys, so this touches no inherited member. */

@@ -7,12 +7,6 @@ import type { LogEvent } from '@goethe/core'
 /** A text under a name in lower case comes back unchanged from a CloudEvent. */
 export const markName = 'schemaoutput'
 
-/**
- * This field is true beside the mark of a transformed output that has every field which its schema requires as input.
- * If a later schema misses a field in that output, it is therefore a new field, and not one that a transform has renamed.
- */
-export const keptFieldsName = 'schemakeptfields'
-
 /** This field beside the mark tells a later schema which of its fields are new. See `noteText`. */
 export const trialNoteName = 'schemafields'
 

@@ -1,71 +1,116 @@
 /**
- * Runs a schema on the JSON of an output, to learn which fields it looks for and which it adds. An append notes the
- * result, and a read makes the same trial. So a field that the note lacks is new.
+ * A Standard Schema does not list its fields, and checks only inputs. So a trial runs it on an input that is made of an
+ * output, and watches what it does. An append notes the result, and a read makes the same trial with the present
+ * schema. A field that the note lacks is therefore new.
  */
 import { type Watched, watchFields } from './absent-fields.js'
-import { type Field, dataOfJson, fieldsBeyond } from './data-fields.js'
+import { dataOfJson, fieldsBeyond } from './data-fields.js'
+import { type WasInput, withTexts } from './input-kinds.js'
+import { changesOf, fieldOf, isEqual, nameOf } from './output-changes.js'
 import { encodeOutput } from './output-json.js'
 import { checksumOf } from './output-mark.js'
-import { SchemaError } from './schema-error.js'
+import {
+  type Issue,
+  type Run,
+  type Verdict,
+  isMissing,
+  isOfType,
+  issuesOf,
+  outputIn,
+  pathOf,
+} from './verdict.js'
 
 /** The keys of a record are fields too, and the metadata has a limit. */
-const notedFieldsMax = 500
+const entriesMax = 500
 
-type Validate = (data: unknown) => unknown
+/** The schema has looked for a field in vain, has put it into its result, has required it, or wants another type there. */
+const findings = ['absent', 'added', 'missing', 'mistyped'] as const
 
-export type Verdict = { readonly output: unknown } | Pick<SchemaError, 'issues'>
+export type Finding = (typeof findings)[number]
 
-export interface Trial extends Watched {
-  readonly verdict: Verdict | undefined
-  readonly added: readonly Field[]
+/** Entries for a schema that has refused the input, and for one that may require fields which its output lacks. */
+const [refusedEntry, partialEntry] = ['!', '?']
+
+/** Each finding has the names of its fields. */
+export interface Trial extends Readonly<Record<Finding, readonly string[]>> {
+  readonly verdict: Verdict
+  readonly absentFields: Watched['absent']
+  readonly rereads: Watched['rereads']
+  /** The entries for the kinds of input that the trial has used. */
+  readonly kinds: readonly string[]
 }
 
-export function trialOf(validate: Validate, output: unknown, json = () => asJson(output)): Trial {
-  const watch = watchFields()
-  const verdict = verdictOf(validate, () => watch.watched(json()))
+/** The trial changes `json`, which is the JSON of the output. */
+export function trialOf(run: Run, output: unknown, json: unknown, wasInput?: WasInput): Trial {
+  const kinds = new Set<string>()
+  const was: WasInput | undefined =
+    wasInput && ((kind, name) => wasInput(kind, name) && Boolean(kinds.add(checksumOf(kind, name))))
+  const watch = watchFields(was)
+  const verdict = run(watch.watched(withTexts(json, was)))
+  const { absent, rereads } = watch.result()
+  const issues = issuesOf(verdict)
+  const isAbsent = (issue: Issue): boolean => isMissing(output, pathOf(issue))
+  const other = isEqual(output, outputIn(verdict)) ? undefined : outputIn(verdict)
+  const retyped = changesOf(output, other).filter((change) => change.isRetyped)
   return {
-    ...watch.result(),
     verdict,
-    added: verdict && 'output' in verdict ? fieldsBeyond(verdict.output, output) : [],
+    rereads,
+    absentFields: absent,
+    kinds: [...kinds],
+    absent: absent.map(({ name }) => name),
+    added: fieldsBeyond(other, output).map(({ name }) => name),
+    missing: issues.filter(isAbsent).map(fieldOf),
+    mistyped: [
+      ...issues.filter((issue) => isOfType(issue) && !isAbsent(issue)).map(fieldOf),
+      ...retyped.map(({ path }) => nameOf(path)),
+    ],
   }
 }
 
-/** Returns undefined if the input cannot be made, or if a transform throws. */
-export function verdictOf(validate: Validate, input: () => unknown): Verdict | undefined {
-  try {
-    return { output: validate(input()) }
-  } catch (error) {
-    return error instanceof SchemaError ? { issues: [...error.issues] } : undefined
-  }
-}
-
-/** Returns the data of the payload that has this output. */
+/** Returns the data of the payload that has this output. Throws for what the log could not store, such as a circle. */
 export function asJson(output: unknown): unknown {
   const { json, kinds } = encodeOutput(output)
   return kinds === null ? json : dataOfJson(JSON.stringify(json) ?? '')
 }
 
-/** The text is `REREADS:CHECKSUMS`, with a checksum for each absent or added field, and a `!` for a refusal. */
-export function noteText({ absent, added, rereads, verdict }: Trial): string | undefined {
-  const entries = [
-    ...absent.map(({ name }) => checksumOf('absent', name)),
-    ...added.map(({ name }) => checksumOf('added', name)),
-    // Events that differ in this must not share a remembered result.
-    ...(verdict && 'output' in verdict ? [] : ['!']),
-  ]
-  return entries.length > notedFieldsMax ? undefined : `${rereads.length}:${entries.join()}`
+/** The text is `REREADS:ENTRIES`. An entry is the checksum of a finding or a kind with the name of its field, or a sign. */
+export function noteText(trial: Trial): string | undefined {
+  const { verdict, missing, kinds, rereads } = trial
+  const entries = new Set(kinds)
+  for (const finding of findings)
+    for (const name of trial[finding]) entries.add(checksumOf(finding, name))
+  if ('issues' in verdict)
+    entries.add(missing.length > 0 || verdict.issues.length === 0 ? partialEntry : refusedEntry)
+  return entries.size > entriesMax ? undefined : `${rereads.length}:${[...entries].join()}`
 }
 
-export function unnoted(
-  note: string | undefined,
-  kind: 'absent' | 'added',
-  fields: readonly Field[],
-): Field[] {
-  const entries = note?.split(/[:,]/).slice(1)
-  return fields.filter(({ name }) => !entries?.includes(checksumOf(kind, name)))
-}
+/** What an append has noted of its trial. */
+export class TrialNote {
+  readonly #rereads: number
+  readonly #entries: ReadonlySet<string>
 
-/** True if a union has gone on to members that the append did not try. Their fields are not new. */
-export function triesMoreMembers(note: string | undefined, { rereads }: Trial): boolean {
-  return rereads.length > Number.parseInt(note ?? '0')
+  constructor(text: string) {
+    this.#rereads = Number.parseInt(text)
+    this.#entries = new Set(text.split(/[:,]/).slice(1))
+  }
+
+  readonly wasInput: WasInput = (kind, name) => this.#entries.has(checksumOf(kind, name))
+
+  /** False if a transform has renamed or dropped a required field. A later schema then misses it too. */
+  get hadAllFields(): boolean {
+    return !this.#entries.has(partialEntry)
+  }
+
+  isNew(finding: Finding, name: string): boolean {
+    return !this.#entries.has(checksumOf(finding, name))
+  }
+
+  newFields(trial: Trial, kinds: readonly Finding[]): string[] {
+    return kinds.flatMap((finding) => trial[finding].filter((name) => this.isNew(finding, name)))
+  }
+
+  /** True if a union has gone on to members that the append did not try. Their fields are not new. */
+  triesMoreMembers({ rereads }: Trial): boolean {
+    return rereads.length > this.#rereads
+  }
 }

@@ -1,10 +1,11 @@
-import { isMap, isSet } from '@goethe/core/internal'
+import { isDate, isMap, isSet } from '@goethe/core/internal'
 
 /** Whether two outputs of a schema are equal, as far as a program can see from outside. */
 export function isSameOutput(one: unknown, other: unknown, seen = new Set<unknown>()): boolean {
   if (Object.is(one, other)) return true
   if (typeof one === 'function') return typeof other === 'function'
   if (!isObject(one) || !isObject(other)) return false
+  if (isDate(one) && isDate(other)) return Object.is(one.getTime(), other.getTime())
   // A transform may return a circle.
   if (seen.has(one)) return true
   const [own, others] = [contentOf(one), contentOf(other)]

@@ -33,7 +33,7 @@ export function withDefaults(data: CheckedData): string {
  * that, because the clock may give the same time twice.
  */
 function areInputs(data: CheckedData, added: readonly Field[], json: string): boolean {
-  const asked = new Set(absentFields(data.json, data.validate).map(({ name }) => name))
+  const asked = new Set(absentFields(data.json, data.run).map(({ name }) => name))
   const others = [...added, ...fieldsBeyond(data.output, dataOfJson(data.json), true)].filter(
     ({ name }) => !asked.has(name),
   )
@@ -45,7 +45,7 @@ function areInputs(data: CheckedData, added: readonly Field[], json: string): bo
   // A lenient field takes any value. But the schema looks for it, as it does for a field with a default.
   const isAsked = (field: Field): boolean => {
     const probe = withFields(json, [field], () => undefined)
-    return absentFields(probe, data.validate).some(({ name }) => name === field.name)
+    return absentFields(probe, data.run).some(({ name }) => name === field.name)
   }
   return others.length <= triedFieldsMax && others.every((one) => isChecked(one) || isAsked(one))
 }
@@ -59,10 +59,7 @@ function filled(json: string, fields: readonly Field[]): string {
   }
 }
 
-function run({ validate }: CheckedData, json: string): unknown {
-  try {
-    return validate(dataOfJson(json))
-  } catch {
-    return refused
-  }
+function run(data: CheckedData, json: string): unknown {
+  const verdict = data.run(dataOfJson(json))
+  return 'output' in verdict ? verdict.output : refused
 }

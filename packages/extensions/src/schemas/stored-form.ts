@@ -1,3 +1,5 @@
+import type { Run } from './verdict.js'
+
 /** What an append knows after it has run the schema. */
 export interface CheckedData {
   readonly type: string
@@ -7,8 +9,8 @@ export interface CheckedData {
   /** The same before it became JSON; undefined for a payload. */
   readonly given: unknown
   readonly output: unknown
-  /** Runs the schema on other data. Throws if that does not match. */
-  readonly validate: (data: unknown) => unknown
+  /** Runs the schema on other data. */
+  readonly run: Run
 }
 
 /** What an append stores. A field of the metadata that is undefined removes one that the program has copied. */

@@ -92,7 +92,6 @@ test('the stored mark keeps its form', async () => {
     {
       "schemaVersion": "1 (output)",
       "schemafields": "0:",
-      "schemakeptfields": true,
       "schemaoutput": "1:168b0fd3:{"at":"Date"}",
     }
   `)

@@ -1,11 +1,11 @@
 /** By default, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
 import { ArgumentError } from '@goethe/core'
 import { dataOfJson } from './data-fields.js'
+import { kindsOfInput } from './input-kinds.js'
 import { hasLongNumber } from './long-numbers.js'
-import { isMissing, pathOf } from './missing-fields.js'
 import { encodeOutput } from './output-json.js'
-import { keptFieldsName, markName, markText, outputVersion, trialNoteName } from './output-mark.js'
-import { type Trial, noteText, trialOf } from './output-trial.js'
+import { markName, markText, outputVersion, trialNoteName } from './output-mark.js'
+import { noteText, trialOf } from './output-trial.js'
 import { isSameOutput } from './same-output.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
@@ -26,14 +26,12 @@ export function storedOutput(data: CheckedData): StoredForm {
   }
   if (/null|\{\}/.test(data.json)) refuseLostValues(data)
   const { json, kinds } = encoded(data)
-  const trial = trialOf(data.validate, data.output, () => dataOfJson(json))
-  const fit = json === data.json ? 'same' : fitAsInput(trial, data.output)
+  const { isOwnInput, note } = tried(data, json)
   const metadata = {
     // Earlier releases know no mark, and would transform the output again.
-    schemaVersion: fit === 'same' ? versionField(version) : outputVersion(version),
+    schemaVersion: isOwnInput ? versionField(version) : outputVersion(version),
     [markName]: markText(type, json, { version, kinds }),
-    [keptFieldsName]: fit === 'complete' || undefined,
-    [trialNoteName]: noteText(trial),
+    [trialNoteName]: note,
   }
   return { json, metadata }
 }
@@ -82,12 +80,15 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
   return { json, kinds }
 }
 
-/**
- * What the schema makes of its own stored output: the `same` output again, or another result although the fields are
- * `complete`. Undefined if it misses a field or throws.
- */
-function fitAsInput({ verdict }: Trial, output: unknown): 'same' | 'complete' | undefined {
-  if (verdict === undefined) return undefined
-  if ('output' in verdict) return isSameOutput(output, verdict.output) ? 'same' : 'complete'
-  return verdict.issues.some((issue) => isMissing(output, pathOf(issue))) ? undefined : 'complete'
+/** The output is its own input if the schema gives it back for the stored JSON. */
+function tried(data: CheckedData, json: string): { isOwnInput: boolean; note: string | undefined } {
+  const { run, output } = data
+  if (json === data.json)
+    return { isOwnInput: true, note: noteText(trialOf(run, output, dataOfJson(json))) }
+  const trial = trialOf(run, output, dataOfJson(json), kindsOfInput(dataOfJson(data.json)))
+  const verdict = trial.kinds.length === 0 ? trial.verdict : run(dataOfJson(json))
+  const isOwnInput = 'output' in verdict && isSameOutput(output, verdict.output)
+  const fitting =
+    isOwnInput && trial.kinds.length > 0 ? trialOf(run, output, dataOfJson(json)) : trial
+  return { isOwnInput, note: noteText(fitting) }
 }

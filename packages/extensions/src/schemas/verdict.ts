@@ -1,0 +1,65 @@
+/** What a schema says of some data, and why it refuses a field. */
+import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { isDate, isPromise } from '@goethe/core/internal'
+import { valueAt } from './data-fields.js'
+import { isObject } from './same-output.js'
+
+export type Path = readonly PropertyKey[]
+
+export type Issue = StandardSchemaV1.Issue
+
+/** A schema whose transform throws has neither an output nor an issue. */
+export type Verdict = { readonly output: unknown } | { readonly issues: readonly Issue[] }
+
+export type Run = (data: unknown) => Verdict
+
+export function runOf(schema: StandardSchemaV1): Run {
+  return (data) => {
+    try {
+      const result = schema['~standard'].validate(data)
+      if (!isPromise(result))
+        return result.issues ? { issues: result.issues } : { output: result.value }
+      // zod answers with a promise if a transform throws. Unhandled, it would end the program.
+      result.catch(() => undefined)
+    } catch {
+      // The other libraries let the error through.
+    }
+    return { issues: [] }
+  }
+}
+
+/** Undefined for a refusal. */
+export function outputIn(verdict: Verdict): unknown {
+  return 'output' in verdict ? verdict.output : undefined
+}
+
+export function issuesOf(verdict: Verdict): Issue[] {
+  // The issues and paths of arktype are subclasses of Array, which `map` cannot construct.
+  return 'issues' in verdict ? [...verdict.issues] : []
+}
+
+export function pathOf({ path = [] }: Issue): Path {
+  return Array.from(path, (segment) => (typeof segment === 'object' ? segment.key : segment))
+}
+
+/** True if the data lacks the field, or if it is broken. */
+export function isMissing(data: unknown, path: Path): boolean {
+  const value = valueAt(data, path.map(String))
+  return value === undefined || Number.isNaN(isDate(value) ? value.getTime() : value)
+}
+
+/** True for `undefined`, `NaN` or an invalid date in a field that exists. A misspelt name in an upcast gives these. */
+export function isBroken(data: unknown, path: Path): boolean {
+  const keys = ['data', ...path.map(String)]
+  const parent = valueAt({ data }, keys.slice(0, -1))
+  return isObject(parent) && Object.hasOwn(parent, keys.at(-1)!) && isMissing(data, path)
+}
+
+/** The standard does not tell a wrong type from a broken rule, so these are the words of zod and arktype. */
+const codesOfTypes = new Set(['invalid_type', 'invalid_union', 'domain', 'proto', 'union'])
+
+export function isOfType(issue: Issue): boolean {
+  // valibot has `kind`. zod takes an integer for a type with a `format`.
+  const { code = '', kind, format } = issue as Partial<Record<string, string>> & Issue
+  return kind === 'schema' || (codesOfTypes.has(code) && format === undefined)
+}
