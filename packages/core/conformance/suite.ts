@@ -69,10 +69,11 @@ export interface ConformanceOptions extends TestFunctions {
 interface InProcessLog extends Pick<TypedEmitter<SharedEventMap>, 'on' | 'once'> {
   readonly id: string
   enforceRetention(): Promise<void>
+  appendDue(): Promise<void>
   status(): { indexIntervalMs: number } | Promise<{ indexIntervalMs: number }>
 }
 
-type TestBody = (subject: Subject) => Promise<void>
+export type TestBody = (subject: Subject) => Promise<void>
 
 /** Heavy cases take longest. Long ones come next: they repeat calls or races hundreds of times. */
 export type Cost = 'heavy' | 'long'
@@ -143,7 +144,7 @@ export class Suite {
 }
 
 /** The log of one test. */
-class Subject {
+export class Subject {
   readonly clock: ManualClock
   readonly #open: ConformanceOptions['open']
   readonly #others: Subject[] = []

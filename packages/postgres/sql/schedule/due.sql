@@ -137,8 +137,8 @@ end $$;
 -- One step. The request is { limit, bytesMax, plans, plannedMs, passed, notify, isAsked }. The plans cover the time
 -- up to `plannedMs`, and `passed` lists the recurrences that this process cannot compute.
 --
--- Answers { count, nowMs, nextMs, recurring }: the events that the step has taken, the time of the first one that it
--- has left, and the due events that need a plan.
+-- Answers { count, nowMs, lastIdMs, nextMs, recurring }: the events that the step has taken, the time in the log's last
+-- id, the time of the first event that the step has left, and the due events that need a plan.
 create function goethe.append_due(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   now_ms bigint := goethe.time_ms(request);
@@ -156,7 +156,7 @@ begin
     perform goethe.mark();
     if jsonb_exists(request, 'notify') then perform pg_notify(request->>'notify', ''); end if;
   end if;
-  return jsonb_build_object('count', count, 'nowMs', now_ms,
+  return jsonb_build_object('count', count, 'nowMs', now_ms, 'lastIdMs', goethe.last_id() / 1000000,
     'nextMs', goethe.due_time(request, (select w.at_ms from goethe.waiting w
       where w.at_ms >= goethe.due_floor() and coalesce(w.recurrence <> all (passed), true)
       order by w.at_ms, w.number limit 1), now_ms),
@@ -198,4 +198,26 @@ begin
   perform goethe.store_waiting(array[w], goethe.now(request));
   perform goethe.mark();
   return '"appended"';
+end $$;
+
+-- Gives recurring events the earlier times that core's wrong-clock.ts has computed. Each of the { moves } is
+-- [topic, key, place, time], and counts only while its event is at that place.
+create function goethe.move_recurring(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+declare
+  given jsonb;
+begin
+  perform goethe.lock_log();
+  perform goethe.note_change();
+  for given in select jsonb_array_elements(request->'moves') loop
+    -- A locked row belongs to a transaction that replaces or removes it.
+    update goethe.waiting
+    set at_ms = (given->>3)::bigint
+    where ctid = (
+      select ctid
+      from goethe.waiting w
+      where w.topic = given->>0 and w.key = given->>1 and goethe.place_of(w) = given->>2
+      for update skip locked);
+    if found then perform goethe.lower_due_floor((given->>3)::bigint); end if;
+  end loop;
+  return null;
 end $$;

@@ -28,6 +28,7 @@ export interface ScheduleOperations {
     request: { topic: string; key: string; place: string; plan?: Plan | undefined }
     answer: RunOutcome
   }
+  move_recurring: { request: { moves: readonly Move[] }; answer: null }
   remove_waiting: {
     request: {
       search: Search
@@ -59,9 +60,13 @@ export interface Plans {
   readonly plannedMs?: number
 }
 
+export type Move = readonly [topic: string, key: string, place: string, atMs: number]
+
 export interface DueStep {
   readonly count: number
   readonly nowMs: number
+  /** Missing before version 7 of the schema. */
+  readonly lastIdMs?: number
   readonly nextMs: number | null
   readonly recurring: readonly Occurrence[]
 }

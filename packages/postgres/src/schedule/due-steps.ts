@@ -1,9 +1,10 @@
 /** Appends the events that are due, in the steps of due.sql. */
-import type { GoetheError } from '@goethe/core/engine'
+import { type GoetheError, SetbackWatch } from '@goethe/core/engine'
 import { type LogContext, channelOf } from '../context.js'
 import { callBytesMax, dueEventsMax } from '../limits.js'
 import type { DueStep, Plan, Plans } from '../operations/schedule.js'
 import { occurrenceName, planOf } from './plans.js'
+import { restartRecurrences } from './restart-recurrences.js'
 
 export interface DueResult {
   /** The time until the next event is due; null if none waits. */
@@ -16,6 +17,7 @@ export class DueSteps {
   readonly #context: LogContext
   /** The recurrences that this process cannot compute. It leaves their events to other processes. */
   readonly #passed = new Set<string>()
+  readonly #setbacks = new SetbackWatch()
 
   constructor(context: LogContext) {
     this.#context = context
@@ -27,6 +29,7 @@ export class DueSteps {
    */
   async run(mayGoOn: () => boolean, isAsked: boolean): Promise<DueResult> {
     let step = await this.#step({ plans: {} }, isAsked)
+    if (await this.#handlesSetback(step)) step = await this.#step({ plans: {} }, isAsked)
     const startMs = step.nowMs
     // A step may take nothing because it lacks plans, or because another process has been faster. Two in a row may not.
     let idleSteps = step.count === 0 ? 1 : 0
@@ -37,6 +40,15 @@ export class DueSteps {
     }
     const dueInMs = step.nextMs === null ? null : step.nextMs - step.nowMs
     return { dueInMs, isBlocked: idleSteps === 2 }
+  }
+
+  /** Resolves with whether the clock was set back so far that recurring events may have got other times. */
+  async #handlesSetback({ nowMs, lastIdMs, nextMs }: DueStep): Promise<boolean> {
+    const setback = lastIdMs === undefined ? undefined : this.#setbacks.look(nowMs, lastIdMs)
+    if (setback === undefined) return false
+    if (nextMs !== null) await restartRecurrences(this.#context.database, setback)
+    this.#setbacks.handled(setback)
+    return nextMs !== null
   }
 
   async #step(plans: Plans, isAsked: boolean): Promise<DueStep> {

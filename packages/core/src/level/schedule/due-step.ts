@@ -26,7 +26,7 @@ import {
 } from '../tuning.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Store, StoreOperation } from '../store/store.js'
-import { reading } from '../store/stored-entry.js'
+import { decoded, reading } from '../store/stored-entry.js'
 import {
   type Due,
   deleteWaiting,
@@ -40,6 +40,7 @@ import {
 } from '../store/waiting-entries.js'
 import type { Calendar } from '../../contract/schedule/calendar.js'
 import { type DueOccurrence, occurrenceOf } from '../../contract/schedule/occurrence.js'
+import { type Setback, timeAfterSetback } from '../../contract/schedule/wrong-clock.js'
 
 export interface DueContext {
   store: Store
@@ -118,6 +119,25 @@ export class DueStep {
     const key = waitingKey(store, due.name)
     const record = recordAt(due, key, await store.get(key))
     if (record !== undefined) await this.#take(due, record, { time: clock.now(), untilMs })
+  }
+
+  /** Brings back the first recurring events from a position on that a wrong clock has put far ahead. */
+  async planSetback(from: string, setback: Setback): Promise<void> {
+    const { store } = this.#context
+    const dues = await this.#find(from, Infinity)
+    const records = await store.getMany(dues.map(({ name }) => waitingKey(store, name)))
+    for (const [index, { name, position }] of dues.entries()) {
+      const bytes = records[index]
+      const record = bytes && decoded(() => decodeWaiting(bytes))
+      // The step that takes a damaged event reports it.
+      if (record instanceof Error || record?.recurrence === undefined) continue
+      if (positionOf(name, record) !== position) continue
+      const atMs = timeAfterSetback(this.#calendar, record.recurrence, record.atMs, setback)
+      if (atMs === undefined) continue
+      this.removesWaiting = true
+      this.operations.push(...deleteWaiting(store, name, position, this.#pool))
+      this.#waitAgain(name, record, atMs)
+    }
   }
 
   async #find(from: string, untilMs: number): Promise<Due[]> {

@@ -9,6 +9,8 @@ import { type GoetheError, isGoetheError } from '../../contract/errors.js'
 import { dueRetryMs, queueBytesPerPayload, restoredPauseMs } from '../../contract/limits.js'
 import { dueCheckMs } from '../tuning.js'
 import { Calendar } from '../../contract/schedule/calendar.js'
+import { positionOf } from '../../contract/arguments/waiting-position.js'
+import { type Setback, SetbackWatch } from '../../contract/schedule/wrong-clock.js'
 import { type DueContext, DueStep } from './due-step.js'
 import type { ScheduleClock } from './schedule-clock.js'
 
@@ -17,6 +19,7 @@ interface TimerContext extends DueContext {
   time: ScheduleClock
   /** True holds all due events. A function tells whether they must wait at present. */
   paused: boolean | (() => boolean)
+  lastId(): bigint
   isWritable(): boolean
   /** True while the log has no other events than those that an import gave it. */
   isRestored(): boolean
@@ -30,6 +33,7 @@ export class DueTimer {
   readonly calendar = new Calendar()
   readonly #context: TimerContext
   readonly #elapsedMs: () => number
+  readonly #setbacks = new SetbackWatch()
   /** No event is due before this time. */
   #nextMs = Infinity
   /** No event is before this position. A scan from the start would pass all deleted entries. */
@@ -135,6 +139,8 @@ export class DueTimer {
         this.#from = ''
         this.#mustLook = true
       }
+      const setback = this.#setback()
+      if (setback !== undefined) await this.#restartRecurrences(setback)
       while (this.#context.isWritable() && (this.#mustLook || this.#dueUntilMs() >= this.#nextMs))
         await this.#step()
     } catch (error) {
@@ -173,6 +179,22 @@ export class DueTimer {
     const restored = this.#restored
     if (restored === undefined) return false
     return this.#nextMs < restored.atMs && this.#elapsedMs() < restored.pausedUntilMs
+  }
+
+  #setback(): Setback | undefined {
+    const nowMs = this.#dueUntilMs()
+    if (nowMs === -Infinity) return undefined
+    return this.#setbacks.look(nowMs, Number(this.#context.lastId() / 1_000_000n))
+  }
+
+  async #restartRecurrences(setback: Setback): Promise<void> {
+    let from: string | undefined = positionOf('', { atMs: setback.afterMs, order: 0 })
+    while (from !== undefined) {
+      if (!this.#context.isWritable()) return
+      const start: string = from
+      from = (await this.#commit((step) => step.planSetback(start, setback))).next?.position
+    }
+    this.#setbacks.handled(setback)
   }
 
   async #step(): Promise<void> {
