@@ -64,6 +64,7 @@ export class RetentionClock {
       const time = this.#timeOf(reading)
       const clocksAgree = Math.abs(msBetween(clock.now(), BigInt(now))) <= clockStepMsMax
       if (isForced || (cause === 'appendDue' && clocksAgree)) time.confirm()
+      if (isForced) time.forgetRestore()
       time.arrived(BigInt(reading.lastId))
       const sinceRunMs = ranAt === null ? Infinity : Math.abs(msBetween(BigInt(ranAt), BigInt(now)))
       const isDue = isForced || sinceRunMs >= options.retentionIntervalMs * dueShare
@@ -119,18 +120,20 @@ function leadOfIds(stored: StoredRetentionTime | undefined): bigint {
   return leads.reduce((most, lead) => (lead > most ? lead : most), 0n)
 }
 
-function stateOf({ aheadNs, since, arrivals }: StoredRetentionTime): ClockState {
+function stateOf({ aheadNs, since, arrivals, restore }: StoredRetentionTime): ClockState {
   return {
     aheadNs: String(aheadNs),
     since: String(since),
     arrivals: arrivals.map(({ id, time }) => [String(id), String(time)]),
+    restore: restore && { lastId: String(restore.lastId), at: String(restore.at) },
   }
 }
 
-function storedOf({ aheadNs, since, arrivals }: ClockState): StoredRetentionTime {
+function storedOf({ aheadNs, since, arrivals, restore }: ClockState): StoredRetentionTime {
   return {
     aheadNs: BigInt(aheadNs),
     since: BigInt(since),
     arrivals: arrivals.map(([id, time]) => ({ id: BigInt(id), time: BigInt(time) })),
+    restore: restore && { lastId: BigInt(restore.lastId), at: BigInt(restore.at) },
   }
 }

@@ -9,6 +9,15 @@ export interface StoredRetentionTime {
   since: bigint
   /** Arrival times of events whose ids are ahead of the time. */
   arrivals: readonly Arrival[]
+  /** The last import that has brought events, unless somebody has enforced the retention since. */
+  restore?: Restore | undefined
+}
+
+export interface Restore {
+  /** The id of the last imported event. */
+  readonly lastId: bigint
+  /** When the import ended. */
+  readonly at: bigint
 }
 
 /** Writes the fields of the `meta` entry `time`. */
@@ -16,10 +25,11 @@ export function writeRetentionTime({
   aheadNs,
   since,
   arrivals,
+  restore,
 }: StoredRetentionTime): RecordWriter {
   const writer = new RecordWriter().id(aheadNs).id(since).number(arrivals.length)
   for (const { id, time } of arrivals) writer.id(id).id(time)
-  return writer
+  return restore === undefined ? writer : writer.id(restore.lastId).id(restore.at)
 }
 
 export function readRetentionTime(reader: RecordReader): StoredRetentionTime {
@@ -30,5 +40,6 @@ export function readRetentionTime(reader: RecordReader): StoredRetentionTime {
       id: reader.id(),
       time: reader.id(),
     })),
+    restore: reader.ended ? undefined : { lastId: reader.id(), at: reader.id() },
   }
 }

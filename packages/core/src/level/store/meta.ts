@@ -41,7 +41,7 @@ export interface LogMeta {
   logId: string
   index: TimeIndexMeta
   import: ImportMeta | undefined
-  /** Undefined unless the clock was wrong, or the log did not trust it. */
+  /** Undefined unless the clock was wrong, the log did not trust it, or the log was restored. */
   time: StoredRetentionTime | undefined
   /** The blocks up to this id were merged if they were small. */
   mergedThroughId: bigint
