@@ -25,7 +25,7 @@ const help = `npm run model -- [options]
                    writes the trace of each failed seed into DIR, for the ways that do not repeat exactly
   --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
                    before, burst, crowds, deleteConditions, exists, idle, keepTags, keys, lists, reload,
-                   replace, reports, waitingReaders, within
+                   replace, reports, times, waitingReaders, within
   --damage-open-leveldb
                    also damages the files of LevelDB while the log is open, which the store can miss
   --checkout DIR   tests the packages of another installed clone`
@@ -110,7 +110,7 @@ async function runSeeds(): Promise<void> {
           TMPDIR: folder,
           // Random programs make these mistakes, and the log must keep its promises all the same.
           GOETHE_SILENCE_WARNINGS:
-            'GOETHE_CLOCK_BEHIND,GOETHE_TIME_MOVED,GOETHE_REVERSED_PERIOD,GOETHE_FUTURE_POSITION,GOETHE_FAILS_ON_REDACTED,GOETHE_OLD_HOLD',
+            'GOETHE_CLOCK_BEHIND,GOETHE_REVERSED_PERIOD,GOETHE_FUTURE_POSITION,GOETHE_FAILS_ON_REDACTED,GOETHE_OLD_HOLD',
         },
         // Logs warn of each replaced directory, of each bit that they correct, and of jobs on a failed disk.
         execArgv: [

@@ -99,7 +99,7 @@ it.each([
  */
 it('the seeds pass that find the faults of an earlier release', async () => {
   const without =
-    'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports,reload,keys,before'
+    'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports,reload,keys,before,times'
   await assertPasses(6, 'memory', {
     from: 2,
     more: [

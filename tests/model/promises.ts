@@ -5,6 +5,7 @@ export const guarantees = [
   'Acknowledged events are stored',
   'All or nothing',
   'One order',
+  'Events keep their time',
   'Readers see stored events only',
   'No gap, no duplicate',
   'Decisions miss no event',

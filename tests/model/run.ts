@@ -200,4 +200,10 @@ async function readHistory(world: World): Promise<void> {
   for (const member of way.members ?? []) {
     judgeRead(promise, history, { topics: '*' }, await member.read('*', options).toArray(), span)
   }
+  if (!world.hasTimes) return
+  const since = new Date(0)
+  for (const log of [world.log, ...(way.members ?? [])]) {
+    const sorted = await log.read('*', { ...options, since }).toArray()
+    judgeRead('Events keep their time', history, { topics: '*', since }, sorted, span)
+  }
 }

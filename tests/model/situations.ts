@@ -23,6 +23,9 @@ const ofCalls = [
   'a deletion with ifUnused succeeds',
   'a deletion with ifUnused meets a hold',
   'a deletion with ifUnused meets a scheduled event',
+  'a fault meets a backfill',
+  'a period has another order than the log',
+  'a trim by time leaves old events behind a younger one',
 ] as const
 
 export const situations = [...ofWrites, ...ofCalls]

@@ -13,7 +13,9 @@ import { Choices } from './choices.js'
 import type { Instant } from './history/attempts.js'
 import { History } from './history/history.js'
 import type { Span } from './history/span.js'
+import { msOf } from './history/times.js'
 import type { Situations } from './situations.js'
+import { Times } from './times.js'
 import type { Upkeep, Way } from './ways/way.js'
 
 /** The errors of calls that meet a crash, a closing log or a change of the leader. */
@@ -66,6 +68,7 @@ export class Round {
 export class World {
   readonly history: History
   readonly choose: Choices
+  readonly times: Times
   readonly points = new Points()
   round = new Round(0)
   /** True while the log must leave due events waiting. */
@@ -75,6 +78,8 @@ export class World {
   /** An instant in an earlier turn of the event loop. */
   lastTurn: Instant = { moment: 0, ms: 0 }
   readonly #busy = new Set<unknown>()
+  /** What the clock has shown at each moment. */
+  readonly #readingsMs: number[] = []
   #moment = 0
   #setBack = 0n
 
@@ -88,12 +93,22 @@ export class World {
     readonly situations: Situations,
   ) {
     const keepsTags = random.chance(0.3) && !without.includes('keepTags')
-    this.history = new History(keepsTags ? ['course'] : [])
+    this.history = new History(
+      keepsTags ? ['course'] : [],
+      (moment) => this.#clockSince(moment),
+      this.hasTimes,
+    )
     this.choose = new Choices(random, this.history, !without.includes('lists'), way.largeShare)
+    this.times = new Times(random, clock, this.history, this.hasTimes)
   }
 
   get log(): EventLogApi {
     return this.way.log
+  }
+
+  /** False for an earlier release, whose events have the times of their ids. */
+  get hasTimes(): boolean {
+    return !this.without.includes('times')
   }
 
   /** Undefined if callers cannot start the log's upkeep. */
@@ -112,11 +127,20 @@ export class World {
     if (ms > 0) return this.clock.advance(ms)
     this.#setBack -= BigInt(ms * 1e6)
     this.clock.set(this.clock.now() + BigInt(ms * 1e6))
+    this.now()
   }
 
   /** A later moment each time. */
   now(): number {
+    this.#readingsMs.push(msOf(this.clock.now()))
     return ++this.#moment
+  }
+
+  #clockSince(moment: number): [low: number, high: number] | undefined {
+    // The members of a cluster have the clock of the machine.
+    if (this.way.members !== undefined) return undefined
+    const readings = [...this.#readingsMs.slice(Math.max(moment - 1, 0)), msOf(this.clock.now())]
+    return [Math.min(...readings), Math.max(...readings)]
   }
 
   instant(): Instant {

@@ -4,6 +4,7 @@ import type { ProcessClock } from '../../../packages/bucket/tests-support/proces
 import type { World } from '../../../packages/bucket/tests-support/world.js'
 import type { Random } from '../../../packages/core/tests-support/random.js'
 import { check } from '../check.js'
+import { msOf } from '../history/times.js'
 import { type Moments, topics } from './moments.js'
 import type { Network } from './network.js'
 
@@ -31,17 +32,19 @@ export interface Writer {
 type Call = (scene: Scene, writer: Writer) => unknown
 
 export const writes = {
-  async append({ random, moments, secrets }, { log }) {
+  async append({ world, random, moments, secrets }, { log }) {
     const tag = `person:${random.int(1, 2)}`
+    const isLate = moments.state.events.length > 0 && random.chance(0.3)
+    const time = isLate ? new Date(msOf(world.time.now()) - random.int(1, 1e8)) : undefined
     const texts = Array.from({ length: random.pick([1, 1, 1, 3]) }, () =>
-      `${tag} ${Buffer.from(random.bytes(9)).toString('hex')}`.padEnd(
+      `${tag} ${Buffer.from(random.bytes(9)).toString('hex')} ${time?.toJSON() ?? ''}`.padEnd(
         random.pick([0, 0, 1500]),
         '.',
       ),
     )
     moments.mayAppend(texts)
     const events = texts.map((payload) => ({ payload, tags: [tag] }))
-    const { firstId } = await log.append(random.pick(['a', 'b']), events)
+    const { firstId } = await log.append(random.pick(['a', 'b']), events, { time })
     secrets.set(firstId, texts[0]!.slice(0, 27))
   },
   async redact({ random, moments }, { log }) {

@@ -1,7 +1,7 @@
 /** All states that a log has had, or may have had. A copy must show one of them. */
 import { isDeepStrictEqual } from 'node:util'
-import type { EventLog } from '@goethe/core'
-import { check } from '../check.js'
+import type { EventLog, LogEvent } from '@goethe/core'
+import { check, checkEqual } from '../check.js'
 
 export const topics = ['a', 'b', 'c', 'd']
 
@@ -21,11 +21,25 @@ type Moment = (found: State) => boolean
 
 export async function stateOf(log: EventLog): Promise<State> {
   const events = await log.read(topics).toArray()
+  await judgeTimes(log, events)
   const [cursor] = await log.cursors({ topic: 'a' })
   return {
     events: events.map((event) => ({ id: event.id, topic: event.topic, text: event.text() })),
     cursor: cursor?.id,
   }
+}
+
+/** A late event has its time in its text. */
+async function judgeTimes(log: EventLog, events: readonly LogEvent[]): Promise<void> {
+  const promise = 'Events keep their time'
+  for (const event of events) {
+    const given = /\d{4}-\S+Z/.exec(event.text())?.[0]
+    if (given !== undefined) checkEqual(promise, event, event.time.toJSON(), given)
+  }
+  const period = await log.read(topics, { since: new Date(0) }).toArray()
+  const sorted = events.toSorted((one, other) => +one.time - +other.time)
+  const [found, right] = [period, sorted].map((some) => some.map(({ id }) => id))
+  checkEqual(promise, 'a period', found, right)
 }
 
 export class Moments {

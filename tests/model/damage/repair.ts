@@ -69,6 +69,12 @@ export async function repair(
     )
     check(promise, isVague || !isBefore(event.removed, span), event, 'is back', report)
   }
+  if (world.hasTimes) {
+    const period = await world.log.read('*', { since: new Date(0) }).toArray()
+    const sorted = all.toSorted((one, other) => +one.time - +other.time)
+    const [found, right] = [period, sorted].map((events) => events.map(({ id }) => id))
+    checkEqual('Events keep their time', 'a period of the repaired log', found, right)
+  }
   if (records !== undefined && (looksWhole || (!isVague && report.changes.length === 0)))
     checkEqual(
       promise,

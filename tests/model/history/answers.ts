@@ -5,14 +5,23 @@ import type { Promised } from '../promises.js'
 import type { History } from './history.js'
 import { type Span, isBefore, mayBeBefore } from './span.js'
 import { type Selection, type StoredEvent, looksRedacted } from './stored-event.js'
+import { type TimePlace, byTime, compareTime, mayBeOutOfOrder, msOf } from './times.js'
 
 export type Place = Exclude<Position, { cursor: string }>
 
-export interface Question extends Selection, Pick<ReadOptions, 'reverse' | 'limit'> {
+export interface Question extends Selection, Pick<ReadOptions, 'reverse' | 'limit' | 'follow'> {
   readonly from?: Place | undefined
   readonly to?: bigint | Date | undefined
   readonly since?: bigint | Date | undefined
   readonly until?: bigint | Date | undefined
+  /** A page of a period begins behind this event, in the direction of the read. */
+  readonly behind?: LogEvent | undefined
+}
+
+/** The events that a question could find, in the order of its answer. */
+interface Range {
+  readonly events: readonly StoredEvent[]
+  readonly isInLogOrder: boolean
 }
 
 /** Checks that the events are a filter of the history: in order, none too many, and none missing. */
@@ -31,15 +40,16 @@ export function judgeRead(
   if (typeof from === 'number' && history.mayBeDeleted(topics, span)) return
   check(promise, given.length <= limit, read, 'gives', given.length)
 
+  const range = rangeOf(history, question, span)
+  if (range === undefined) return
   // An answer that has an event proves that its whole append, and all earlier events, were stored.
-  const newest = given.at(reverse ? 0 : -1)
+  const newest = range.isInLogOrder ? given.at(reverse ? 0 : -1) : undefined
   const isProved = ({ id, stored }: StoredEvent): boolean => {
     return newest !== undefined && (id < newest.id || stored === newest.stored)
   }
   let count = 0
-  for (const event of reverse ? history.events.toReversed() : history.events) {
+  for (const event of reverse ? range.events.toReversed() : range.events) {
     if (count === limit) break
-    if (!isInRange(event, question, span)) continue
     if (event === given[count]) {
       if (!event.mayBeIn(question, span)) break
       count++
@@ -91,18 +101,73 @@ export function judgeCount(
   check('Counts equal the events', isRight, what, selection, span, { count, least, most })
 }
 
-function isInRange(
-  event: StoredEvent,
-  { from, to, since, until, reverse }: Question,
+/** True if a period may refuse to begin or to end at an id, because that has no place in its order. */
+export function mayLackPlace(history: History, question: Question, span: Span): boolean {
+  const { topics, from, to } = question
+  const own = history.events.filter((event) => event.isOf({ topics }))
+  const lacks = (id: bigint | undefined): boolean =>
+    id !== undefined && !own.some((event) => event.id === id && event.mustBeIn({ topics }, span))
+  return isInTimeOrder(question) && own.some(mayBeOutOfOrder) && [from, to].map(idOf).some(lacks)
+}
+
+function isInTimeOrder({ since, until, follow }: Question): boolean {
+  return (since ?? until) !== undefined && follow !== true
+}
+
+function idOf(place: Place | undefined): bigint | undefined {
+  if (typeof place === 'bigint') return place
+  return typeof place === 'object' && 'after' in place ? place.after : undefined
+}
+
+/** Undefined if a removal leaves open where in the order of time the read begins or ends. */
+function rangeOf(history: History, question: Question, span: Span): Range | undefined {
+  const { topics, since, until, from, to, reverse, behind } = question
+  const own = history.events.filter((event) => event.isOf({ topics }))
+  const isPeriod = (since ?? until) !== undefined
+  // Nobody has got an event whose time is unknown.
+  const within = own.filter(
+    (event) =>
+      !isPeriod ||
+      (event.timeMs !== undefined &&
+        compareTime(event, since ?? 0n) >= 0 &&
+        (until === undefined || compareTime(event, until) < 0)),
+  )
+  const inLogOrder = (place: Place) => (event: StoredEvent) => compare(event, place)
+  const isInLogOrder = !isInTimeOrder(question) || !own.some(mayBeOutOfOrder)
+  const [fromOf, toOf] = [
+    from ?? (reverse ? 'end' : 'start'),
+    to ?? (reverse ? 'start' : 'end'),
+  ].map((place) => (isInLogOrder ? inLogOrder(place) : inTimeOrder(own, place, question, span)))
+  if (fromOf === undefined || toOf === undefined) return undefined
+  const sign = reverse ? -1 : 1
+  const last = behind && history.find(behind)
+  const events = within.filter(
+    (event) =>
+      (from === 'end' && !reverse ? !isBefore(event.stored, span) : sign * fromOf(event) >= 0) &&
+      sign * toOf(event) < 0 &&
+      (last === undefined || sign * byTime(event, last) > 0),
+  )
+  return { events: isInLogOrder ? events : events.sort(byTime), isInLogOrder }
+}
+
+/** Returns the counterpart of `compare` in a period. An id or a sequence stands for the place of its event there. */
+function inTimeOrder(
+  own: readonly StoredEvent[],
+  place: Place,
+  { topics }: Question,
   span: Span,
-): boolean {
-  if (since !== undefined && compare(event, since) < 0) return false
-  if (until !== undefined && compare(event, until) >= 0) return false
-  if (reverse) {
-    return compare(event, from ?? 'end') <= 0 && (to === undefined || compare(event, to) > 0)
-  }
-  if (to !== undefined && compare(event, to) >= 0) return false
-  return from === 'end' ? !isBefore(event.stored, span) : compare(event, from ?? 'start') >= 0
+): ((event: StoredEvent) => number) | undefined {
+  if (typeof place === 'string') return (event) => compare(event, place)
+  if (place instanceof Date) return (event) => compareTime(event, place)
+  const id = idOf(place)
+  const named = own.findLast((event) =>
+    id === undefined ? event.sequence === place : event.id === id,
+  )
+  const isSure = named?.mustBeIn({ topics }, span) === true && named.timeMs !== undefined
+  if (!isSure && (id === undefined || (named !== undefined && mayBeOutOfOrder(named))))
+    return undefined
+  const at: TimePlace = named ?? { timeMs: msOf(id!), id: id! }
+  return (event) => byTime(event, at) || (typeof place === 'object' ? -1 : 0)
 }
 
 /** Negative if the event is before the place, 0 if it is there, and positive if it is after it. */

@@ -19,10 +19,9 @@ export function judgeStored(history: History, { entries, firstEvents, span }: Ap
   const promise = 'A condition is true at its place'
   for (const [at, first] of firstEvents.entries()) {
     const entry: Entry = entries[at]!
-    const { topic, expect, unless, producer, time } = entry
+    const { topic, expect, unless, producer } = entry
     const { previous } = firstEvents.find((event) => event.topic === topic)!
     check(promise, isMet(expect, previous), first, 'expected', expect, 'but follows', previous)
-    check('One order', typeof time !== 'bigint' || first.id >= time, first, 'is before', time)
     for (const event of eventsAfter(history, entry)) {
       if (event.id > first.id || event.stored === span) continue
       const forbids = event.staysIn({ ...forbidden(entry), withoutCopies: true }, span)

@@ -13,6 +13,7 @@ import {
 } from './scheduled-event.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from './span.js'
 import { type Content, StoredEvent, looksRedacted } from './stored-event.js'
+import { type ClockSince, expectTime, judgeTime, msOf } from './times.js'
 
 /** A call of `append` or `appendAll`. */
 export interface Append {
@@ -20,6 +21,7 @@ export interface Append {
   readonly entries: readonly (IdempotencyOptions & {
     readonly topic: string
     readonly payloads: readonly Content[]
+    readonly time?: unknown
   })[]
   /** Calls with the same object here get their turns in the order in which they began. */
   readonly queue: object
@@ -61,7 +63,12 @@ export class History {
   #lastScan: Span = { begun: 0, ended: 0 }
 
   /** `keptTags`: the names of the tags that all redactions keep. */
-  constructor(readonly keptTags: readonly string[]) {}
+  constructor(
+    readonly keptTags: readonly string[],
+    private readonly clockSince: ClockSince,
+    /** False for an earlier release, which moves the times that do not fit its ids. */
+    private readonly keepsTimes: boolean,
+  ) {}
 
   get lastId(): bigint {
     return this.events.at(-1)?.id ?? 0n
@@ -75,6 +82,7 @@ export class History {
   find(event: LogEvent): StoredEvent {
     const stored = this.#byId.get(event.id)
     check('Readers see stored events only', stored !== undefined, 'a reader got', event)
+    judgeTime(event, stored, this.keepsTimes ? this.clockSince : () => undefined)
     return stored
   }
 
@@ -118,7 +126,7 @@ export class History {
     const added = this.events.splice(count).sort((one, other) => Number(one.id - other.id))
     for (const event of added) this.#putLast(event)
 
-    const found = new Map(all.map((event) => [event.id, event]))
+    const found = new Map(all.map((event) => [this.find(event).id, event]))
     const removals = this.removals.splice(0)
     this.hadRemovals ||= removals.length > 0
     const lost: StoredEvent[] = []
@@ -154,13 +162,17 @@ export class History {
     }
     if (firsts.length === 0) return
     check('All or nothing', firsts.length === entries.length, entries, 'left', firsts)
-    append.firstEvents = entries.map(({ topic, payloads }, entry) => {
+    append.firstEvents = entries.map(({ topic, payloads, time }, entry) => {
       const { id, sequence } = firsts[entry]!
       const events = payloads.map((content, at) => {
         const place = { topic, id: id + BigInt(at), sequence: sequence + at }
         return new StoredEvent(place, content, span)
       })
-      for (const event of events) this.#add(event)
+      const given = typeof time === 'bigint' ? msOf(time) : undefined
+      for (const event of events) {
+        this.#add(event)
+        if (given === undefined || this.keepsTimes) expectTime(event, given, this.clockSince)
+      }
       return events[0]!
     })
   }

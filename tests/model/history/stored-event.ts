@@ -25,6 +25,8 @@ export class StoredEvent {
   readonly topic: string
   readonly id: bigint
   readonly sequence: number
+  /** When it happened, in UNIX milliseconds; undefined until times.ts knows that. */
+  timeMs: number | undefined
   removed: Span = never
   redacted: Span = never
   tagsIfRedacted: readonly string[] = []
@@ -88,7 +90,7 @@ export class StoredEvent {
       .filter((name) => this[name].begun < Infinity)
       .map((name) => `${name} ${this[name].begun}-${this[name].ended}`)
     const copy = this.origin && `copy of ${this.origin.event.id}`
-    const facts = [this.id, type, ...tags, copy, ...spans].filter(Boolean)
+    const facts = [this.id, `at ${this.timeMs}`, type, ...tags, copy, ...spans].filter(Boolean)
     return `${this.topic.slice(0, 8)}#${this.sequence} (${facts.join(', ')})`
   }
 }

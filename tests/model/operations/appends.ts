@@ -32,7 +32,8 @@ const unknownOutcomes = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WR
 
 /** Several appends at once, so that they share commits. */
 export async function appendSome(world: World): Promise<void> {
-  const { random, choose } = world
+  const { random, choose, times, way } = world
+  if (times.share > 0 && !way.movesTimes && random.chance(0.1)) return backfill(world)
   const calls = Array.from({ length: random.pick([1, 1, 2, 4]) }, () => {
     const hasProducer = random.chance(0.25)
     const topics = Array.from({ length: random.pick([1, 1, 1, 2, 3]) }, () => choose.topic())
@@ -52,6 +53,20 @@ export async function appendSome(world: World): Promise<void> {
   })
   const isLazy = !world.without.includes('reports') && random.chance(0.2)
   await Promise.all([...calls, isLazy && writeLazily(world)])
+}
+
+/** Appends a row of late events, which is long enough that a period jumps over it. */
+async function backfill(world: World): Promise<void> {
+  const { random, choose, times, situations } = world
+  const [topic, start] = [choose.maybe(0.6, () => choose.topic()), times.ofAppend()]
+  const stepNs = random.pick([0n, -1_000_000n, -60_000_000_000n, undefined])
+  const entries = Array.from({ length: random.int(9, 24) }, (_, at) => ({
+    topic: topic ?? choose.topic(),
+    payloads: [choose.content()],
+    time: stepNs === undefined ? times.ofAppend() : start + stepNs * BigInt(at),
+  }))
+  await append(world, entries, { mayUseTransaction: true })
+  situations.note('a fault meets a backfill', world.round.hasFault)
 }
 
 /** The log does not wait for the disk with a report. It must still wait for an append in the same commit. */
@@ -122,7 +137,10 @@ export function entryFor(world: World, topic: string, hasProducer: boolean): Ent
     const step = random.pick([1, 1, 1, 0, 0, -1, 2, -70])
     entry.producer = { id, sequence: Math.max((last?.producer?.sequence ?? 80) + step, 0) }
   }
-  if (random.chance(0.1)) entry.time = clock.now() + BigInt(random.int(-60_000, 20_000) * 1e6)
+  if (!world.hasTimes) {
+    if (random.chance(0.1)) entry.time = clock.now() + BigInt(random.int(-60_000, 20_000) * 1e6)
+  } else if (!world.way.movesTimes && random.chance(world.times.share))
+    entry.time = world.times.ofAppend()
   return entry
 }
 

@@ -50,10 +50,12 @@ export class Backups {
     const { bytes, span } = await this.#export(after)
     for (const log of this.#copies) {
       await log.importFrom(this.#inPieces(bytes))
-      const events = await log.read('*').toArray()
-      world.round.judges.push(() =>
-        judgeRead(promise, world.history, { topics: '*' }, events, span),
-      )
+      for (const since of world.hasTimes ? [undefined, new Date(0)] : [undefined]) {
+        const events = await log.read('*', { since }).toArray()
+        world.round.judges.push(() =>
+          judgeRead(promise, world.history, { topics: '*', since }, events, span),
+        )
+      }
     }
     return copy
   }

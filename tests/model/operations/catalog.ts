@@ -3,10 +3,11 @@ import type { EventLogApi, TopicDescription } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic } from '../choices.js'
 import { dueTopic, recurringTopic } from '../history/scheduled-event.js'
-import { compare, judgeCount } from '../history/answers.js'
+import { judgeCount } from '../history/answers.js'
 import type { History } from '../history/history.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
 import { type StoredEvent, selects } from '../history/stored-event.js'
+import { compareTime } from '../history/times.js'
 import { type World, orCode } from '../world.js'
 
 const promise = 'Counts equal the events'
@@ -71,25 +72,35 @@ function judgeDescription(history: History, answer: TopicDescription, span: Span
     [first?.id, first?.sequence, last.id, last.sequence, bytes],
     [left[0]?.id, left[0]?.sequence, newest.id, newest.sequence, bytesOf(left, span)],
   )
+  for (const [place, event] of [
+    [first, left[0]],
+    [last, left.at(-1)],
+  ] as const) {
+    if (event?.timeMs !== undefined)
+      checkEqual('Events keep their time', { describe: event }, place!.time.getTime(), event.timeMs)
+  }
 }
 
 export async function histogram(world: World): Promise<void> {
   const topics = world.choose.topics()
+  const { since, until } =
+    (world.hasTimes && world.choose.maybe(0.6, () => world.times.period())) || {}
   await world.ask(
-    ['histogram', { topics }],
-    () => world.log.histogram(topics),
+    ['histogram', { topics, since, until }],
+    () => world.log.histogram(topics, (since ?? until) && { since, until }),
     (buckets, span) => {
-      const events = world.history.events.filter(({ topic }) => selects(topics, topic))
+      const all = world.history.events.filter(({ topic }) => selects(topics, topic))
       // A histogram is not of one moment.
-      if (changeDuring(events, span)) return
+      if (changeDuring(all, span)) return
+      if (all.some((event) => event.timeMs === undefined && event.mayBeIn({ topics }, span))) return
+      const isWithin = (event: StoredEvent, start = new Date(0), end?: Date): boolean =>
+        compareTime(event, start) >= 0 && (end === undefined || compareTime(event, end) < 0)
+      const events = all.filter((event) => isWithin(event, since, until))
       const total = buckets.reduce((sum, { count }) => sum + count, 0)
       judgeCount('histogram', total, events, { topics }, span)
-      const isWhole = events.every(
-        ({ removed, redacted }) => removed === never && redacted === never,
-      )
+      const isWhole = all.every(({ removed, redacted }) => removed === never && redacted === never)
       for (const [at, { start, count, bytes }] of buckets.entries()) {
-        const end = buckets[at + 1]?.start ?? 'end'
-        const own = events.filter((event) => compare(event, start) >= 0 && compare(event, end) < 0)
+        const own = events.filter((event) => isWithin(event, start, buckets[at + 1]?.start))
         judgeCount({ bucket: start }, count, own, { topics }, span)
         if (isWhole) checkEqual(promise, { bucket: start }, bytes, bytesOf(own, span))
       }

@@ -1,8 +1,10 @@
 import type { EventQuery, EventReader, LogEvent } from '@goethe/core'
 import { check } from '../check.js'
 import { deadLetterTopic } from '../choices.js'
-import { type Question, compare, judgeRead } from '../history/answers.js'
-import type { World } from '../world.js'
+import { type Question, compare, judgeRead, mayLackPlace } from '../history/answers.js'
+import type { StoredEvent } from '../history/stored-event.js'
+import { compareTime } from '../history/times.js'
+import { type World, orCode } from '../world.js'
 
 export async function readSome(world: World): Promise<void> {
   const { random, choose } = world
@@ -26,6 +28,28 @@ export async function readSome(world: World): Promise<void> {
   do await read(world, question)
   while (random.chance(0.3))
   if (random.chance(0.3)) await browse(world)
+  if (world.hasTimes && random.chance(0.6)) await browsePeriod(world)
+}
+
+/** Reads pages of a period. Other callers append late events and remove events between them. */
+async function browsePeriod(world: World): Promise<void> {
+  const { random, choose, times, situations } = world
+  const question = {
+    ...times.period(),
+    topics: choose.readTopics(),
+    match: choose.maybe(0.5, () => choose.query()),
+    reverse: random.chance(0.4),
+    limit: random.pick([1, 3, 12, undefined]),
+  }
+  let behind: LogEvent | undefined
+  for (let left = random.int(1, 4); left > 0; left--) {
+    const page = await read(world, { ...question, behind })
+    const isTurned = page.some(({ id }, at) => at > 0 && id < page[at - 1]!.id !== question.reverse)
+    situations.note('a period has another order than the log', isTurned)
+    if (page.length === 0) return
+    behind = page.at(-1)
+    await world.pause(0.5)
+  }
 }
 
 /** Reads pages of one topic, which fill and use the cache of outlines. Other callers change the topic between them. */
@@ -59,25 +83,38 @@ export async function loadAll(world: World, topic: string, match?: EventQuery): 
   await read(world, { topics: topic, match }, (reader) => reader.toArray())
 }
 
-export function read(
+/** Resolves to no events if a period refuses its place. */
+export async function read(
   world: World,
   question: Question,
   take = (reader: EventReader): Promise<LogEvent[]> => collect(world, reader),
 ): Promise<LogEvent[]> {
-  const { topics, ...options } = question
-  const { from, to, reverse } = options
-  // The same question in other words, for about half of the ids.
+  const promise = 'A query equals a filter'
+  const { topics, behind, ...options } = question
+  const { from, to, reverse, since, until } = options
+  // The same question in other words, for about half of the ids. In a period, the next id has another place.
+  const isPeriod = world.hasTimes && (since ?? until) !== undefined
   const goesBack =
-    reverse && typeof from === 'bigint' && from % 2n === 0n && !world.without.includes('before')
+    reverse &&
+    !isPeriod &&
+    typeof from === 'bigint' &&
+    from % 2n === 0n &&
+    !world.without.includes('before')
   const asked = goesBack ? { ...options, from: { before: from + 1n }, reverse: undefined } : options
+  const page = behind && { from: reverse ? { before: behind } : { after: behind } }
   // A live read must end with the same answer if any topic has an event at or beyond its end.
   const isPassed = typeof to === 'bigint' && world.history.present.some(({ id }) => id >= to)
   const follow = isPassed && !reverse && from === undefined
-  return world.ask(
+  const answer = await world.ask(
     ['read', question],
-    () => take(world.log.read(topics, { follow, ...asked })),
-    (events, span) => judgeRead('A query equals a filter', world.history, question, events, span),
+    () => orCode(take(world.log.read(topics, { follow, ...asked, ...page })), 'GOETHE_CONFLICT'),
+    (events, span) => {
+      const judged = { ...question, follow }
+      if (typeof events !== 'string') return judgeRead(promise, world.history, judged, events, span)
+      check('A refusal has a reason', mayLackPlace(world.history, judged, span), judged, span)
+    },
   )
+  return typeof answer === 'string' ? [] : answer
 }
 
 /** Reads all events at once, or slowly. */
@@ -96,21 +133,26 @@ export async function seek(world: World): Promise<void> {
   const topics = random.chance(0.8) ? choose.topic() : choose.readTopics()
   const match = choose.maybe(0.2, () => choose.query())
   const nearest = random.pick(['next', 'previous', 'closest'] as const)
-  const from = nearest === 'closest' ? choose.time() : choose.place(topics, nearest !== 'next')
+  const place = nearest === 'closest' ? choose.time() : choose.place(topics, nearest !== 'next')
+  const from = world.hasTimes && random.chance(0.4) ? world.times.ofQuestion() : place
+  // A time is a place in the period that has all events.
+  const since = from instanceof Date ? new Date(0) : undefined
+  const distanceOf = (event: StoredEvent): number =>
+    from instanceof Date ? compareTime(event, from) : compare(event, from)
   await world.ask(
     ['seek', { topics, match, from, nearest }],
     () => world.log.seek(topics, from, { nearest, match }),
     (found, span) => {
-      const distance = found ? compare(found, from) : Infinity
+      const distance = found ? distanceOf(history.find(found)) : Infinity
       const reverse =
         nearest === 'closest' ? distance < 0 : nearest === 'previous' || from === 'end'
-      const question = { topics, match, from, reverse, limit: 1 }
+      const question = { topics, match, from, since, reverse, limit: 1 }
       judgeRead('A query equals a filter', history, question, found ? [found] : [], span)
       if (nearest !== 'closest') return
       const closer = history.events.find((event) => {
         return (
           event.mustBeIn({ topics, match }, span) &&
-          Math.abs(compare(event, from)) < Math.abs(distance)
+          Math.abs(distanceOf(event)) < Math.abs(distance)
         )
       })
       check('A query equals a filter', closer === undefined, closer, 'is closer to', from)
@@ -124,10 +166,11 @@ export async function follow(world: World): Promise<void> {
   const topics = choose.readTopics()
   const match = choose.maybe(0.5, () => choose.query())
   const from = choose.place(topics)
-  const question = { topics, match, from }
+  const since = world.hasTimes ? choose.maybe(0.3, () => world.times.ofQuestion()) : undefined
+  const question = { topics, match, from, since, follow: true }
   const span = world.begin('follow', question)
   await world.way.catchUp?.()
-  const reader = world.log.read(topics, { match, from, follow: true })
+  const reader = world.log.read(topics, { match, from, since, follow: true })
   const events: LogEvent[] = []
   const reading = world.attempt('follow', async () => {
     for await (const event of reader) {
@@ -138,6 +181,7 @@ export async function follow(world: World): Promise<void> {
   round.stops.push(async () => round.isInterrupted && reader.close())
   round.judges.push(async () => {
     const last = history.present.findLast((event) => {
+      if (since !== undefined && compareTime(event, since) < 0) return false
       return event.staysIn(question, span) && (events.length > 0 || compare(event, from) >= 0)
     })
     const isMoved = typeof from === 'number' && history.mayBeDeleted(topics, span)

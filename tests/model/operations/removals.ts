@@ -6,6 +6,7 @@ import { compare } from '../history/answers.js'
 import { mayFollowKey } from '../history/keys.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
 import { type StoredEvent, selects } from '../history/stored-event.js'
+import { isInOldStart } from '../history/times.js'
 import { type Round, type World, orCode } from '../world.js'
 import { judgeExistence } from './catalog.js'
 import type { Keepers } from './keepers.js'
@@ -22,7 +23,7 @@ interface Trim {
   readonly topic: string
   readonly span: Span
   readonly round: Round
-  readonly isCovered: (event: StoredEvent) => boolean
+  readonly covers: (how: 'may' | 'must', event: StoredEvent) => boolean
   result?: TrimResult
 }
 
@@ -44,26 +45,30 @@ export class Removals {
 
   async trim(topic = this.#trimmedTopic(), beforeId?: bigint): Promise<void> {
     const { world, holders } = this
-    const { random, choose, history, round } = world
+    const { random, history, round } = world
     const letters = history.of(deadLetterTopic)
     // A dead letter must stay until the history has it.
     const before =
       topic === deadLetterTopic
         ? random.pick(letters).id + 1n
-        : (beforeId ?? random.pick([choose.time(), choose.sequence(topic)]))
+        : (beforeId ?? this.#somePlace(topic))
     const span = world.begin('trim', { topic, before })
-    const isCovered = (event: StoredEvent) => event.topic === topic && compare(event, before) < 0
-    const trim: Trim = { topic, span, round, isCovered }
+    const covers: Trim['covers'] = (how, event) =>
+      event.topic === topic &&
+      (before instanceof Date ? isInOldStart(how, event, before, span) : compare(event, before) < 0)
+    const isCovered = (event: StoredEvent): boolean => covers('may', event)
+    const trim: Trim = { topic, span, round, covers }
     this.#trims.push(trim)
     let isRefused = false
     history.removals.push({
       span,
       mayReach: (event) => !isRefused && isCovered(event) && !holders.mustHold(event, span),
-      mustReach: ({ sequence }) => {
+      mustReach: (event) => {
         const { result } = trim
+        if (!covers('must', event)) return false
         // A trim that ends among damaged events leaves them all.
         const mayStop = result?.heldBy !== undefined || round.isDamaged
-        return result !== undefined && (!mayStop || sequence <= result.throughSequence)
+        return result !== undefined && (!mayStop || event.sequence <= result.throughSequence)
       },
     })
     const call = world.log.trim(topic, { before }).catch((error: Error) => {
@@ -85,6 +90,14 @@ export class Removals {
     round.judges.push(() => {
       this.#judgeBesideOthers(trim, answer)
       if (history.mayBeDeleted(topic, span)) return
+      const isLeft = (event: StoredEvent): boolean =>
+        event.timeMs! < Number(before) &&
+        event.mustBeIn({ topics: topic }, span) &&
+        !isCovered(event)
+      world.situations.note(
+        'a trim by time leaves old events behind a younger one',
+        before instanceof Date && history.of(topic).some(isLeft),
+      )
       const { count, heldBy } = answer
       const gone = history.of(topic).filter(({ removed }) => overlap(removed, span))
       const covered = gone.filter(isCovered)
@@ -192,6 +205,12 @@ export class Removals {
     })
   }
 
+  #somePlace(topic: string): bigint | Date | number {
+    const { random, choose, times, hasTimes } = this.world
+    if (hasTimes && random.chance(0.25)) return times.ofQuestion()
+    return random.pick([choose.time(), choose.sequence(topic)])
+  }
+
   #trimmedTopic(): string {
     const { random, choose, history } = this.world
     const hasLetters = history.of(deadLetterTopic).length > 0
@@ -215,7 +234,7 @@ export class Removals {
     const mustCount = (event: StoredEvent): boolean =>
       way.reordersResponses
         ? isBefore(event.removed, span) ||
-          (trim.isCovered(event) && heldBy === undefined && isBefore(event.stored, span))
+          (trim.covers('must', event) && heldBy === undefined && isBefore(event.stored, span))
         : event.removed.ended <= span.ended
     const least = events.findLast(mustCount)?.sequence ?? 0
     const most = events.findLast(({ removed }) => mayBeBefore(removed, span))?.sequence ?? 0
@@ -272,5 +291,10 @@ function mayExceed(
   now: bigint,
 ): boolean {
   const newerBytes = newer.reduce((sum, { content }) => sum + content.payload.length, 0)
-  return newer.length >= count || newerBytes >= bytes || Number(now - event.id) >= ageMs * 1e6
+  // The age counts from the id or from the time, whichever is later.
+  const ageNs = Math.min(
+    Number(now - event.id),
+    Number(now - BigInt(event.timeMs ?? 0) * 1_000_000n),
+  )
+  return newer.length >= count || newerBytes >= bytes || ageNs >= ageMs * 1e6
 }

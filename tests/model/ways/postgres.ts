@@ -31,6 +31,7 @@ export class PostgresWay implements Way {
   #isOfLastRelease: boolean
   /** The upgrade begins after so many more uses of a log. */
   #usesBeforeUpgrade = Infinity
+  #isUpgraded = false
   #upgrading: Promise<void> | undefined
   readonly #lossShare: number
   #processes: Process[] = []
@@ -45,6 +46,10 @@ export class PostgresWay implements Way {
 
   get log(): EventLogApi {
     return this.#pick().log
+  }
+
+  get movesTimes(): boolean {
+    return this.#isOfLastRelease && !this.#isUpgraded
   }
 
   get forUpkeep(): Upkeep {
@@ -162,9 +167,10 @@ export class PostgresWay implements Way {
   #beginUpgrade(): void {
     const { trace } = this.options
     trace('the upgrade begins')
-    this.#upgrading = upgrade(this.#database.pool, this.#schema).then(() =>
-      trace('the upgrade has ended'),
-    )
+    this.#upgrading = upgrade(this.#database.pool, this.#schema).then(() => {
+      this.#isUpgraded = true
+      trace('the upgrade has ended')
+    })
     // `settle` reports a failure.
     this.#upgrading.catch(() => undefined)
   }

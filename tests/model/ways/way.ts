@@ -16,6 +16,8 @@ export interface Way {
   readonly forUpkeep?: Upkeep
   /** What the engine cannot do, by the names that `--without` takes. */
   readonly lacks?: readonly string[]
+  /** True while the log is on a schema of the last release, which cannot keep the time of a late event. */
+  readonly movesTimes?: boolean
   /** Other members' logs. */
   readonly members?: readonly EventLogApi[]
   /** True if no thread and no socket takes part, so that a seed always gives the same run. */
