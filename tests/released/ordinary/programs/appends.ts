@@ -81,6 +81,18 @@ export const appends: Program[] = [
     gives: ['GOETHE_CONFLICT', ['orders']],
   },
   {
+    title: 'an order arrives days after it was placed',
+    async run({ log }) {
+      await log.append('orders', { data: 'late' }, { time: '2019-05-02T12:00Z' })
+      return dataOf(log.read('orders', { since: '2019-05-02', until: '2019-05-04' }))
+    },
+    gives: [2, 'late', 3],
+    difference: {
+      reason: 'An event keeps its time when it arrives out of order.',
+      released: { gives: [2, 3], warns: ['GOETHE_TIME_MOVED'] },
+    },
+  },
+  {
     title: 'two commands compete for one seat',
     async run({ goethe, log }) {
       const tags = ['seat:12A']

@@ -1,0 +1,89 @@
+/** Events keep their times across an upgrade, and only an event out of order ends the way back. */
+import { cp } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { EventLog } from '@goethe/core'
+import { logFeatures } from '@goethe/core/internal'
+import { manualClock } from '@goethe/core/testing'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { copyLog } from '../../../packages/core/conformance/support.js'
+import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { root } from '../../../scripts/support/run.mjs'
+import { type Goethe, loadLastRelease, today } from './versions.js'
+
+let directory: string
+
+beforeEach(async () => {
+  const folder = await tempFolder()
+  directory = join(folder.path, 'log')
+  return () => folder[Symbol.asyncDispose]()
+})
+
+async function timesOf(log: EventLog, options?: { since: string }): Promise<[bigint, Date][]> {
+  return (await log.read('*', options).toArray()).map(({ id, time }) => [id, time])
+}
+
+test.for(logFeatures.filter((feature) => feature !== 'times'))(
+  'the events of the fixture with %s have the times of their ids',
+  async (feature) => {
+    await cp(join(root, 'packages/store/fixtures', feature, 'log'), directory, { recursive: true })
+    await using log = await today.openLog(directory, { holdScheduled: true })
+    const expected = (await timesOf(log)).map(([id]) => [id, new Date(Number(id / 1_000_000n))])
+    expect(await timesOf(log)).toEqual(expected)
+    expect(await timesOf(log, { since: '1970-01' })).toEqual(expected)
+    expect(log.status().features).not.toContain('times')
+  },
+)
+
+describe.skipIf(!hasLastRelease())('beside the last release', () => {
+  let release: Goethe
+  beforeAll(async () => void (release = await loadLastRelease()))
+
+  test('an event that it has moved keeps that time', async () => {
+    const old = await release.openLog(directory, { clock: manualClock() })
+    await old.append('scans', 'first', { time: '2019-05-03T12:00:30Z' })
+    await old.append('scans', 'moved', { time: '2019-05-03T12:00:00Z' })
+    const expected = await timesOf(old)
+    await old.close()
+    await using log = await today.openLog(directory)
+    expect(await timesOf(log, { since: '2019-05-03T12:00:30Z' })).toEqual(expected)
+    expect(expected).toHaveLength(2)
+  })
+
+  test('it opens a log whose events are in order', async () => {
+    const clock = manualClock()
+    const log = await today.openLog(directory, { clock })
+    for (const time of ['2019-05-03', '2019-05-03', '2019-05-04', undefined, 'now'])
+      await log.append('scans', ['a', 'b'], { time })
+    clock.set(clock.now() - 5_000_000_000n)
+    await log.append('scans', 'after a step back of the clock')
+    const expected = await timesOf(log, { since: '2019-05' })
+    expect(log.status().features).not.toContain('times')
+    await log.close()
+    await using old = await release.openLog(directory)
+    expect(await timesOf(old)).toEqual(expected)
+  })
+
+  test('it opens a log that was restored from an old backup', async () => {
+    await using source = await today.openLog(`${directory}-source`)
+    await source.append('scans', 'old', { time: '2019-05-03' })
+    const log = await today.openLog(directory)
+    await copyLog(source, log)
+    await log.close()
+    await using old = await release.openLog(directory)
+    expect(await timesOf(old)).toEqual(await timesOf(source))
+  })
+
+  test('it refuses a log with an event out of order, and its backup', async () => {
+    const log = await today.openLog(directory)
+    await log.append('scans', 'live')
+    await log.append('scans', 'late', { time: '2019-05-03' })
+    const expected = await timesOf(log)
+    await using copy = await release.openLog(`${directory}-copy`)
+    await expect(copyLog(log, copy)).rejects.toMatchObject({ code: 'GOETHE_FORMAT' })
+    await log.close()
+    await expect(release.openLog(directory)).rejects.toMatchObject({ code: 'GOETHE_FORMAT' })
+    await using again = await today.openLog(directory)
+    expect(await timesOf(again)).toEqual(expected)
+  })
+})
