@@ -2,7 +2,7 @@ import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
-for (const day of ['04-30', '05-01', '05-17', '05-31', '06-01'])
+for (const day of ['04-30', '05-31', '05-01', '06-01', '05-17'])
   await log.append('orders', day, { time: new Date(`2019-${day}`) })
 
 //#region

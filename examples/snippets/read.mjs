@@ -16,7 +16,7 @@ const [previous] = await log.read('orders', { from: { before: after }, limit: 2 
 console.log(previous?.text()) //=> Faust
 
 // A subscription: stored events, then new ones, without a gap or a duplicate.
-for await (const event of log.read('orders', { from: new Date('2020-01-01'), follow: true })) {
+for await (const event of log.read('orders', { follow: true })) {
   console.log(event.text()) //=> Faust
   break
 }

@@ -2,12 +2,13 @@ import { openLog } from 'goethe'
 
 const log = await openLog('./my-log')
 await log.append('orders', [{ data: 'Faust' }, { data: 'Egmont' }])
+// An event keeps its own time, however late it arrives.
+await log.append('orders', { data: 'Stella' }, { time: '2019-05-03' })
 
-// Read from a time, or seek the event that is nearest to it.
-const anHourAgo = new Date(Date.now() - 3_600_000)
-const recent = await log.read('orders', { from: anHourAgo }).toArray()
-console.log(recent.map(({ data }) => data)) //=> [ 'Faust', 'Egmont' ]
-const nearest = await log.seek('orders', anHourAgo, { nearest: 'closest' })
+// Read a period, or seek the event that is nearest to a time.
+const may = await log.read('orders', { since: '2019-05', until: '2019-06' }).toArray()
+console.log(may.map(({ data }) => data)) //=> [ 'Stella' ]
+const nearest = await log.seek('orders', '-1h', { nearest: 'closest' })
 console.log(nearest?.data) //=> Faust
 
 // A cursor continues after its last commit. Run this again, and you get Egmont.

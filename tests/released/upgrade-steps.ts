@@ -121,6 +121,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       },
     ],
   },
+  { title: 'Read periods with `since` and `until`', removes: ['GOETHE_TIME_MOVED'] },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

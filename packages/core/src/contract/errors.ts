@@ -46,8 +46,7 @@ export const errorCodes = {
     'A producer skipped a sequence, used one again for other events, or repeated one whose result is no longer stored.',
   GOETHE_READ_FAILED: 'The store could not be read; the cause says why.',
   GOETHE_READ_ONLY: 'The log is temporarily read-only; the message says why.',
-  GOETHE_TIME_IN_FUTURE:
-    'The time of an imported event is in the future, which would shift all later ids; correct it.',
+  GOETHE_TIME_IN_FUTURE: 'The time of an event is in the future; correct it.',
   GOETHE_TOPIC_NOT_FOUND: 'The topic does not exist; the first append creates it.',
   GOETHE_UNAUTHENTICATED: 'The call has no valid token or certificate; pass one.',
   GOETHE_UNAVAILABLE:

@@ -143,8 +143,8 @@ export interface EventLogApi extends RetryApi {
    */
   runScheduled(topic: string, position: string): Promise<RunOutcome>
   /**
-   * Reads one topic, or several in log order: a list, those with a prefix, or all. That includes topics that are
-   * created later. The reader is lazy, and each iteration starts over. A nonexistent topic has no events.
+   * Reads one topic, or several: a list, those with a prefix, or all, including topics that are created later. Events
+   * come in log order, and those of a period in time order. The reader is lazy, and each iteration starts over. A nonexistent topic has no events.
    * If its name ends with '*', the reader rejects with GOETHE_TOPIC_NOT_FOUND, unless you pass the name in a list.
    *
    * @example
@@ -163,7 +163,7 @@ export interface EventLogApi extends RetryApi {
   ): DisposableReader<EventOf<Shape>>
   /**
    * Finds one event near a position: by default the first one at or after it; see the option `nearest`. Resolves
-   * to undefined if there is none. The position 'end' finds the last event. The call takes the same topics and
+   * to undefined if there is none. A time goes by `event.time`, and 'end' finds the last event of the log. The call takes the same topics and
    * `match` as `read`.
    *
    * @example
@@ -306,7 +306,7 @@ export interface EventLogApi extends RetryApi {
     options?: ReportOptions,
   ): Promise<void>
   /**
-   * Removes a topic's events before an id, a sequence or a time, except events that the hold of a consumer, a
+   * Removes a topic's events before an id, a sequence, or its first event that is not older than a time. It leaves events that the hold of a consumer, a
    * projection or a cursor keeps, and unhandled replays of dead letters. A trim that ends among damaged events stops
    * before them, as `throughSequence` shows. Readers continue with the remaining events.
    *
@@ -325,7 +325,7 @@ export interface EventLogApi extends RetryApi {
   trim(topic: string, options: TrimOptions): Promise<TrimResult>
   /**
    * Replaces the payload, the tags and the metadata of events with a marker that says when and why: the event then
-   * has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences and types stay. The dead
+   * has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences, times and types stay. The dead
    * letters of these events are redacted too, in all topics. Scheduled events that match are removed. Conditions
    * no longer find an event by its tags, except for those of `keepTags`. The log erases the old bytes from its
    * files in the background (see `waitForErasure`); earlier backups still have them. Rejects as `append` does if
@@ -388,7 +388,7 @@ export interface EventLogApi extends RetryApi {
    */
   exportTo(sink: ByteSink, options?: ExportOptions): Promise<TransferResult>
   /**
-   * Restores an export into an empty log and keeps its ids. After an interruption, call it with the same export
+   * Restores an export into an empty log and keeps its ids. For a day, retention ignores the age of the export. After an interruption, call it with the same export
    * again; until the import is complete, all other writes reject with GOETHE_IMPORT_INCOMPLETE. Later exports of
    * the same log can follow: after each one this log equals the exported log, so the import also removes topics
    * and consumers that were deleted there. `lackingTopics` lists the topics whose events it cannot restore. An

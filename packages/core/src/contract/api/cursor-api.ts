@@ -51,7 +51,7 @@ export interface CursorReadOptions {
    * Moves the cursor here first. Default: continue after the committed position, or from the start.
    */
   from?: PositionInput | undefined
-  /** Returns only events before this time or id. With `follow`, the read ends about a second after it. Default: no end. */
+  /** Returns only events that have arrived before this time or id. With `follow`, the read ends about a second after it. Default: no end. */
   until?: TimeInput | undefined
   /** Maximum number of events. Default: no limit. */
   limit?: number | undefined

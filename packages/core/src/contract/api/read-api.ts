@@ -54,7 +54,7 @@ export type Position =
   | bigint
   /** An event's sequence (one topic only). A number that looks like a timestamp is rejected. */
   | number
-  /** A time, which the log compares with `event.time`. So it stands for its whole millisecond. */
+  /** A time, which stands for its whole millisecond. A seek or a period compares it with `event.time`, and other reads with the ids. */
   | Date
   /** Right after the event with this id. A read with `reverse` takes `{ before }` instead. */
   | { readonly after: bigint }
@@ -113,7 +113,8 @@ export interface ReadOptions extends ConsistencyOptions {
   match?: EventQuery | undefined
   /**
    * Where the read starts. It includes an event that is exactly there. `{ before: id }` reads backwards from the
-   * event before that one. Default: 'start', or 'end' with `reverse`.
+   * event before that one. Outside a period, a time means the time of arrival. In a period, the id of a removed event
+   * may reject with GOETHE_CONFLICT, so pass the event itself. Default: 'start', or 'end' with `reverse`.
    */
   from?: PositionInput | { readonly before: IdInput } | undefined
   /**
@@ -121,9 +122,12 @@ export interface ReadOptions extends ConsistencyOptions {
    * read ends about a second after that time, even if no further event comes. Default: no end.
    */
   to?: TimeInput | undefined
-  /** Returns only events at or after this time, in either direction. Default: no limit. */
+  /**
+   * Returns only events whose `time` is at or after this one, in either direction. Such a period comes in time order,
+   * with ties in log order. With `follow` or `from: { cursor }`, it comes in log order. Default: no limit.
+   */
   since?: TimeInput | undefined
-  /** Returns only events before this time, in either direction. It ends a read with `follow` as `to` does. Default: no limit. */
+  /** Returns only events whose `time` is before this one; see `since`. It ends a read with `follow` as `to` does. Default: no limit. */
   until?: TimeInput | undefined
   /**
    * Reads the newest events first. If `from` and `to` are times, `from` must not be the earlier one. Default: false, or

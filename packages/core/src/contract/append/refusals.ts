@@ -146,8 +146,8 @@ function tooLargeToWait(topic: string, bytes: number): GoetheError {
 export function inFuture(topic: string, aheadNs: bigint): GoetheError {
   return new GoetheError(
     'GOETHE_TIME_IN_FUTURE',
-    `The time for topic '${topic}' is ${aheadNs / 1_000_000_000n} s ahead of the clock, which would ` +
-      'shift all later ids; check the time and the clock. A time that is given as an id counts UNIX nanoseconds',
+    `The time for topic '${topic}' is ${aheadNs / 1_000_000_000n} s ahead of the clock; ` +
+      'check the time and the clock. A time that is given as an id counts UNIX nanoseconds',
     { details: { topic } },
   )
 }
