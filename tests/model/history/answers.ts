@@ -132,12 +132,11 @@ function rangeOf(history: History, question: Question, span: Span): Range | unde
         compareTime(event, since ?? 0n) >= 0 &&
         (until === undefined || compareTime(event, until) < 0)),
   )
-  const inLogOrder = (place: Place) => (event: StoredEvent) => compare(event, place)
   const isInLogOrder = !isInTimeOrder(question) || !own.some(mayBeOutOfOrder)
-  const [fromOf, toOf] = [
-    from ?? (reverse ? 'end' : 'start'),
-    to ?? (reverse ? 'start' : 'end'),
-  ].map((place) => (isInLogOrder ? inLogOrder(place) : inTimeOrder(own, place, question, span)))
+  const comparerOf = (place: Place): ((event: StoredEvent) => number) | undefined =>
+    isInLogOrder ? (event) => compare(event, place) : inTimeOrder(own, place, question, span)
+  const fromOf = comparerOf(from ?? (reverse ? 'end' : 'start'))
+  const toOf = comparerOf(to ?? (reverse ? 'start' : 'end'))
   if (fromOf === undefined || toOf === undefined) return undefined
   const sign = reverse ? -1 : 1
   const last = behind && history.find(behind)

@@ -3,7 +3,13 @@
  * after each round tell which these are. Each difference between two such reads needs a call that
  * explains it.
  */
-import type { DeadLetterOrigin, IdempotencyOptions, LogEvent, Receipt } from '@goethe/core'
+import type {
+  DeadLetterOrigin,
+  IdempotencyOptions,
+  LogEvent,
+  Receipt,
+  TimeInput,
+} from '@goethe/core'
 import { check } from '../check.js'
 import {
   type ScheduledEvent,
@@ -21,7 +27,7 @@ export interface Append {
   readonly entries: readonly (IdempotencyOptions & {
     readonly topic: string
     readonly payloads: readonly Content[]
-    readonly time?: unknown
+    readonly time?: TimeInput | undefined
   })[]
   /** Calls with the same object here get their turns in the order in which they began. */
   readonly queue: object
