@@ -40,3 +40,24 @@ export const movedTimeMsMax = 60_000
 
 /** The log checks a cursor for losses when its read begins. So a first batch of up to this many events needs no check. */
 export const uncheckedFirstEventsMax = 1000
+
+/** A read by time merges the lists of up to this many topics. With more, it takes the list of the whole log. */
+export const mergedTopicsMax = 16
+
+/** The events of the first step of a period without a limit. The reader may stop soon. */
+export const firstTimeStep = 256
+
+/** The most events in order that one step of a read by time keeps. */
+export const orderedStepMax = 4096
+
+/** The most entries of one step. The more events a step fetches, the more of them share a block. */
+export const listedStepMax = 32_768
+
+/** A step of a read by time ends once its events have about so many bytes. */
+export const timeStepBytesMax = 4 * 1024 * 1024
+
+/** A read by time jumps over the rest of a run after so many of its events. A jump costs about as much. */
+export const passedEventsMax = 8
+
+/** About the longest time for which an event has its id, but readers do not see it yet. */
+export const commitMsMax = 1000

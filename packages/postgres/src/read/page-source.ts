@@ -11,6 +11,7 @@ import {
   type CheckedTopics,
   type LogEvent,
   type RangeSource,
+  EventList,
   LiveEnd,
   abortedError,
   isGoetheError,
@@ -20,7 +21,6 @@ import type { LogContext } from '../context.js'
 import { idMax } from '../database/ids.js'
 import { pageEventsMax } from '../limits.js'
 import type { Search } from '../operations/fields.js'
-import { PageRange } from './page-range.js'
 import { PagesAhead } from './pages-ahead.js'
 import type { Page, Pages } from './pages.js'
 import { findReach } from './reach.js'
@@ -48,7 +48,7 @@ export interface SourceOptions {
   onFirstPage?(isWhole: boolean): void
 }
 
-export class PageSource implements RangeSource<PageRange> {
+export class PageSource implements RangeSource<EventList> {
   isTorn = false
   readonly #context: SourceContext
   readonly #options: SourceOptions
@@ -94,7 +94,7 @@ export class PageSource implements RangeSource<PageRange> {
     this.#left = this.#options.limit
   }
 
-  async next(): Promise<PageRange[] | undefined> {
+  async next(): Promise<EventList[] | undefined> {
     const { follow, backwards } = this.#options
     for (;;) {
       if (!this.#mayGoOn()) return undefined
@@ -107,7 +107,7 @@ export class PageSource implements RangeSource<PageRange> {
       if (!this.#mayGoOn()) return undefined
       const events = page === undefined ? [] : this.#take(page)
       if (events.length > 0)
-        return [new PageRange(backwards ? events.reverse() : events, page!.bytes)]
+        return [new EventList(backwards ? events.reverse() : events, page!.bytes)]
     }
   }
 

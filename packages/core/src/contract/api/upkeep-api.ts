@@ -24,6 +24,7 @@ export type VerifyStep =
         | 'cursors'
         | 'topics'
         | 'producers'
+        | 'times'
         | 'labels'
         | 'meta'
       topic: string | undefined

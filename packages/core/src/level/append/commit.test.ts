@@ -1,3 +1,5 @@
+import { Disorder } from './disorder.js'
+import { TimeTotals } from '../store/time-totals.js'
 import { describe, expect, it } from 'vitest'
 import { LogModel, type ModelPart } from '../../../tests-support/log-model.js'
 import type { Random } from '../../../tests-support/random.js'
@@ -49,6 +51,11 @@ class PlannedLog {
       lastId: this.lastId,
       stateOf: (topic) => this.state(topic),
       forAttributes: () => [],
+      forTimes: () => [],
+      disorder: new Disorder({
+        shares: new TimeTotals({ keyspaces: spaces } as Store, this.intervalNs),
+        note: () => undefined,
+      }),
       conflictWith: () => undefined,
       headInFlight: () => undefined,
       producerResults: (topic, id) => this.producers.get(`${topic}:${id}`) ?? ProducerResults.none,

@@ -1,14 +1,11 @@
-import {
-  type CheckedQuery,
-  type CheckedTopics,
-  type EventRange,
-  type LogEvent,
-  isCopyWithin,
-  isMatch,
-} from '@goethe/core/engine'
+import type { LogEvent } from '../api/log-event.js'
+import { type CheckedQuery, isMatch } from '../arguments/event-query.js'
+import type { CheckedTopics } from '../arguments/position.js'
+import { isCopyWithin } from '../format/dead-letter-origin.js'
+import type { EventRange } from './range-source.js'
 
-/** The events of one page in ascending order, as core's reader takes them. */
-export class PageRange implements EventRange<PageRange> {
+/** A range of events that are decoded already, such as a page of rows. */
+export class EventList implements EventRange<EventList> {
   readonly isShared = false
   readonly heldBytes: number
   readonly #events: LogEvent[]
@@ -30,27 +27,27 @@ export class PageRange implements EventRange<PageRange> {
     return this.#events
   }
 
-  within(firstId: bigint, lastId: bigint): PageRange {
+  within(firstId: bigint, lastId: bigint): EventList {
     return this.#with(this.#events.filter(({ id }) => id >= firstId && id <= lastId))
   }
 
-  matching(query: CheckedQuery): PageRange {
+  matching(query: CheckedQuery): EventList {
     return this.#with(this.#events.filter(({ attributes }) => isMatch(query, attributes)))
   }
 
-  withoutCopies(topics: CheckedTopics): PageRange {
+  withoutCopies(topics: CheckedTopics): EventList {
     return this.#with(this.#events.filter((event) => !isCopyWithin(topics, event)))
   }
 
-  first(count: number): PageRange {
+  first(count: number): EventList {
     return this.#with(this.#events.slice(0, count))
   }
 
-  last(count: number): PageRange {
+  last(count: number): EventList {
     return this.#with(this.#events.slice(Math.max(this.count - count, 0)))
   }
 
-  #with(events: LogEvent[]): PageRange {
-    return new PageRange(events, this.heldBytes)
+  #with(events: LogEvent[]): EventList {
+    return new EventList(events, this.heldBytes)
   }
 }

@@ -1,0 +1,32 @@
+import type { LogEvent } from '../api/log-event.js'
+import { Block } from '../format/block.js'
+import { encodeEvents } from '../format/block-parts.js'
+import { BlockRange } from '../format/block-range.js'
+import { EventList } from '../read/event-list.js'
+import type { AnyRange } from '../read/range-source.js'
+
+/** How a reader takes its events. */
+export interface RangeForm {
+  readonly reverse: boolean
+  /** True for `Reader.blocks`. */
+  readonly asBlocks: boolean
+}
+
+/** Turns events that are in the order of a read into its ranges. It may change the array. */
+export function rangesOfEvents(events: LogEvent[], { reverse, asBlocks }: RangeForm): AnyRange[] {
+  // A reader reverses the events within each range.
+  if (reverse) events.reverse()
+  if (!asBlocks) return [new EventList(events, events.reduce(withPayloadBytes, 0))]
+  const ranges: BlockRange[] = []
+  for (let from = 0, to = 1; from < events.length; from = to++) {
+    const { topic } = events[from]!
+    while (events[to]?.topic === topic && events[to]!.id === events[to - 1]!.id + 1n) to++
+    const some = events.slice(from, to)
+    ranges.push(new BlockRange(new Block(topic, encodeEvents(some, {}), some), 0, some.length))
+  }
+  return reverse ? ranges.reverse() : ranges
+}
+
+function withPayloadBytes(bytes: number, { payload }: LogEvent): number {
+  return bytes + payload.length
+}

@@ -1,0 +1,94 @@
+/** The entries of the events of a read by time that are out of order. Their events may still not match its query. */
+import type { QueryTerms } from '../arguments/event-query.js'
+import { readsTopic } from '../arguments/position.js'
+import { listedStepMax, mergedTopicsMax } from '../tuning.js'
+import type { StreamOptions } from './ordered-stream.js'
+import { type Place, idOfPlace } from './places.js'
+import type { TimeEntry, TimeList, TimeLists } from './time-source.js'
+
+export interface ListedOptions extends StreamOptions {
+  /** From `disorderedTopics`, with a limit above `mergedTopicsMax`. */
+  readonly disordered: readonly string[]
+}
+
+/** All entries of some lists up to the bound `reach`. */
+interface Listed {
+  readonly entries: TimeEntry[]
+  readonly reach: Place
+}
+
+const anyEvent: readonly QueryTerms[] = [{ types: undefined, tags: [] }]
+
+export class ListedStream {
+  /** The entries that the merge has not taken yet. */
+  entries: TimeEntry[] = []
+  /** The bound up to which the stream has found all entries. */
+  reach: Place
+  /** True once an entry was of no use. The stream then compares the lists that could serve the read. */
+  hasMissed = false
+  readonly #lists: TimeLists
+  readonly #options: ListedOptions
+  readonly #end: Place
+  #limit = 0
+
+  constructor(lists: TimeLists, options: ListedOptions, start: Place, end: Place) {
+    this.#lists = lists
+    this.#options = options
+    this.#end = end
+    this.reach = options.disordered.length === 0 ? end : start
+  }
+
+  /** Takes one step. The first one asks for `wanted` entries, and the later ones grow. */
+  async advance(wanted: number): Promise<void> {
+    const { topics, match, endId } = this.#options
+    const items = match?.items ?? anyEvent
+    this.#limit = Math.min(4 * this.#limit || wanted, listedStepMax)
+    const share = listedStepMax / items.length
+    const { entries, reach } = this.#union(
+      await Promise.all(items.map((item) => this.#ofItem(item, share))),
+    )
+    this.entries = entries.filter(
+      ({ place, topic }) => readsTopic(topics, topic) && idOfPlace(place) < endId,
+    )
+    this.hasMissed ||= this.entries.length < entries.length
+    this.reach = reach
+  }
+
+  /** Each tag could serve the item, and so could its types or the topics. The choice that gets farthest wins. */
+  async #ofItem({ types, tags }: QueryTerms, share: number): Promise<Listed> {
+    const { disordered, direction } = this.#options
+    const choices: TimeList[][] = tags.map(({ text }) => [{ kind: 'tag', name: text }])
+    if (types !== undefined) choices.push(types.map(({ text }) => ({ kind: 'type', name: text })))
+    if (disordered.length <= mergedTopicsMax)
+      choices.push(disordered.map((name) => ({ kind: 'topic', name })))
+    else if (choices.length === 0) choices.push([{ kind: 'log', name: '' }])
+    let best: Listed | undefined
+    for (const lists of choices) {
+      const limit = Math.min(this.#limit, Math.ceil(share / lists.length))
+      const listed = this.#union(await Promise.all(lists.map((list) => this.#ofList(list, limit))))
+      if (best === undefined || direction.precedes(best.reach, listed.reach)) best = listed
+      if (best.reach === this.#end || !this.hasMissed) break
+    }
+    return best!
+  }
+
+  async #ofList(list: TimeList, limit: number): Promise<Listed> {
+    const { direction } = this.#options
+    const step = { reverse: direction.reverse, limit, ...direction.between(this.reach, this.#end) }
+    const entries = await this.#lists.entries(list, step)
+    const reach = entries.length < limit ? this.#end : direction.behind(entries.at(-1)!.place)
+    return { entries, reach }
+  }
+
+  #union(lists: readonly Listed[]): Listed {
+    if (lists.length === 1) return lists[0]!
+    const { direction } = this.#options
+    const reach = lists.reduce((least, list) => direction.nearer(least, list.reach), this.#end)
+    const entries = lists
+      .flatMap((list) => list.entries.filter(({ place }) => direction.isWithin(place, reach)))
+      .sort((one, other) =>
+        direction.precedes(one.place, other.place) ? -1 : Number(one.place !== other.place),
+      )
+    return { entries: entries.filter(({ place }, at) => place !== entries[at - 1]?.place), reach }
+  }
+}

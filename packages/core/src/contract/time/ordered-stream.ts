@@ -1,0 +1,99 @@
+/** The events of a read by time that are in order. An ordinary read finds them, and this stream drops the others. */
+import type { LogEvent } from '../api/log-event.js'
+import { type CheckedQuery, queryOf } from '../arguments/event-query.js'
+import { type CheckedTopics, checkSelector } from '../arguments/position.js'
+import { type GoetheError, isGoetheError } from '../errors.js'
+import { carriedMs, runOf, runTag } from '../format/time-tags.js'
+import { addEvents } from '../read/collect-events.js'
+import { bytesOfText } from '../text/utf8.js'
+import { orderedStepMax, passedEventsMax, timeStepBytesMax } from '../tuning.js'
+import { type Direction, type Place, firstIdAt, lower, placeOfId } from './places.js'
+import { type IdReads, type Step, readOfIds } from './time-source.js'
+
+export interface StreamOptions {
+  readonly topics: CheckedTopics
+  readonly match: CheckedQuery | undefined
+  readonly direction: Direction
+  /** The read leaves out the events from this id on, which have arrived since its start. */
+  readonly endId: bigint
+}
+
+export class OrderedStream {
+  /** The events that the merge has not taken yet. */
+  events: LogEvent[] = []
+  /** The bound up to which the stream has found all events. */
+  reach: Place
+  /** Why it cannot get beyond that bound. */
+  damage: GoetheError | undefined
+  readonly #byId: IdReads
+  readonly #options: StreamOptions
+  #limit = 0
+
+  constructor(byId: IdReads, options: StreamOptions, start: Place) {
+    this.#byId = byId
+    this.#options = options
+    this.reach = start
+  }
+
+  /** Takes one step towards a bound. The first one reads `wanted` events, and the later ones grow. */
+  async advance(goal: Place, wanted: number): Promise<void> {
+    const { direction, endId } = this.#options
+    const { low, high } = direction.between(this.reach, goal)
+    const limit = (this.#limit = Math.min(4 * this.#limit || wanted, orderedStepMax))
+    const ids = { low: firstIdAt(low), high: lower(firstIdAt(high), endId) }
+    const all: LogEvent[] = []
+    const isWhole =
+      ids.low >= ids.high || (await this.#read({ reverse: direction.reverse, limit, ...ids }, all))
+    this.events = all.filter(isInOrder)
+    if (isWhole) this.reach = goal
+    else if (all.length > 0)
+      this.reach = direction.nearer(goal, direction.behind(placeOfId(await this.#passedId(all))))
+  }
+
+  /** Adds the events of a step to `all`. Resolves with false if the span may have more. */
+  async #read(step: Step, all: LogEvent[]): Promise<boolean> {
+    const { topics, match } = this.#options
+    let bytes = 0
+    try {
+      for await (const ranges of this.#byId.read(readOfIds(topics, match, step)).blocks()) {
+        for (const range of ranges) {
+          addEvents(all, range, step.reverse)
+          bytes += range.heldBytes
+        }
+        if (bytes >= timeStepBytesMax) return false
+      }
+    } catch (error) {
+      if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+      // The next step may jump over the damage. If it meets the damage at once, the stream ends there.
+      if (all.length === 0) this.damage = error
+      return false
+    }
+    return all.length < step.limit
+  }
+
+  /** The id up to which a step has come. If it ends with many events of a run, it jumps over the rest of that. */
+  async #passedId(all: readonly LogEvent[]): Promise<bigint> {
+    const { topics, direction, endId } = this.#options
+    const { id, attributes } = all.at(-1)!
+    if (all.length < passedEventsMax || all.slice(-passedEventsMax).some(isInOrder)) return id
+    // Another run may follow soon.
+    this.#limit = passedEventsMax / 4
+    const kind = topics.type === 'topic' ? 'topicRun' : 'logRun'
+    const firstId = runOf(attributes!, kind)
+    if (direction.reverse) return firstId
+    const text = runTag(kind, firstId)
+    const match = queryOf([{ types: undefined, tags: [{ text, bytes: bytesOfText(text) }] }])
+    const rest = { low: id, high: endId, reverse: true, limit: 1 }
+    const read = readOfIds(kind === 'logRun' ? checkSelector('*') : topics, match, rest)
+    try {
+      return (await this.#byId.read(read).toArray())[0]?.id ?? id
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_CORRUPT')) return id
+      throw error
+    }
+  }
+}
+
+function isInOrder({ attributes }: LogEvent): boolean {
+  return carriedMs(attributes) === undefined
+}

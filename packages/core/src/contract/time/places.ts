@@ -1,0 +1,85 @@
+/** The order of time: events sort by their millisecond, and then by their id. */
+import type { LogEvent } from '../api/log-event.js'
+import { nanosecondsPerMs } from '../clock.js'
+import { carriedMs } from '../format/time-tags.js'
+import { futureTimeMsMax } from '../limits.js'
+
+/** A place in that order: the millisecond, and below it 64 bits for the id. */
+export type Place = bigint
+
+/** The ids or places with `low <= x < high`. */
+export interface Span {
+  readonly low: bigint
+  readonly high: bigint
+}
+
+/** No event's time is further ahead of its id. */
+export const aheadNsMax: bigint = BigInt(futureTimeMsMax + 1) * nanosecondsPerMs
+
+export const placeAt = (ms: number | bigint, id: bigint): Place => (BigInt(ms) << 64n) | id
+export const idOfPlace = (place: Place): bigint => BigInt.asUintN(64, place)
+export const msOfPlace = (place: Place): number => Number(place >> 64n)
+
+/** Behind all events. */
+export const endOfTime: Place = placeAt(2 ** 43, 0n)
+
+/** The place of an event that is in order. */
+export const placeOfId = (id: bigint): Place => placeAt(id / nanosecondsPerMs, id)
+
+export function placeOf({ id, attributes }: LogEvent): Place {
+  return placeAt(carriedMs(attributes) ?? id / nanosecondsPerMs, id)
+}
+
+/** The first place at or after a time in nanoseconds. */
+export function placeOfTime(time: bigint): Place {
+  const isWhole = time % nanosecondsPerMs === 0n
+  return lower(isWhole ? placeAt(time / nanosecondsPerMs, 0n) : placeOfId(time), endOfTime)
+}
+
+/** The lowest id that an event in order can have at or after a place. */
+export function firstIdAt(place: Place): bigint {
+  const first = (place >> 64n) * nanosecondsPerMs
+  return lower(higher(idOfPlace(place), first), first + nanosecondsPerMs)
+}
+
+export const lower = (one: bigint, other: bigint): bigint => (one < other ? one : other)
+export const higher = (one: bigint, other: bigint): bigint => (one > other ? one : other)
+
+/**
+ * A way through the places, forwards or backwards. A *bound* lies between two places, as those of a `Span` do: it is
+ * the higher of the two. So a stream has *reached* a bound once it has passed all places on this side of it.
+ */
+export class Direction {
+  readonly reverse: boolean
+
+  constructor(reverse: boolean) {
+    this.reverse = reverse
+  }
+
+  precedes(one: Place, other: Place): boolean {
+    return this.reverse ? one > other : one < other
+  }
+
+  nearer(one: Place, other: Place): Place {
+    return this.precedes(one, other) ? one : other
+  }
+
+  /** The bound right before a place. */
+  before(place: Place): Place {
+    return this.reverse ? place + 1n : place
+  }
+
+  /** The bound right behind a place. */
+  behind(place: Place): Place {
+    return this.reverse ? place : place + 1n
+  }
+
+  /** Whether a place lies on this side of a bound. */
+  isWithin(place: Place, bound: Place): boolean {
+    return this.reverse ? place >= bound : place < bound
+  }
+
+  between(start: Place, end: Place): Span {
+    return this.reverse ? { low: end, high: start } : { low: start, high: end }
+  }
+}

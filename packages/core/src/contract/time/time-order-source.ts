@@ -1,0 +1,115 @@
+/** Supplies one iteration of a period in the order of time. */
+import type { AbortSignalLike } from '../api/abort-signal.js'
+import type { LogEvent } from '../api/log-event.js'
+import { beyondAllIds } from '../arguments/position.js'
+import { abortedError } from '../errors.js'
+import type { AnyRange, RangeSource } from '../read/range-source.js'
+import { type RangeForm, rangesOfEvents } from './event-ranges.js'
+import type { ListedOptions } from './listed-stream.js'
+import type { Period } from './period.js'
+import { Direction, type Place, type Span, placeOf } from './places.js'
+import { TimeMerge } from './time-merge.js'
+import type { TimeSource } from './time-source.js'
+
+export class TimeOrderSource implements RangeSource<AnyRange> {
+  isTorn = false
+  firstKeptId: bigint | undefined
+  readonly #source: TimeSource
+  readonly #options: ListedOptions
+  readonly #form: RangeForm
+  readonly #signal: AbortSignalLike | undefined
+  /** The bounds of what the reader has not got yet. */
+  #start: Place
+  readonly #end: Place
+  #left: number
+  /** It keeps events that it has read ahead, so an erasure ends it. */
+  #merge: TimeMerge | undefined
+  #isErased = (): boolean => false
+  /** The events of the last step. */
+  #last: readonly LogEvent[] = []
+  #lowestId = beyondAllIds
+  #isClosed = false
+
+  static async open(
+    source: TimeSource,
+    period: Period,
+    disordered: readonly string[],
+    form: RangeForm,
+  ): Promise<TimeOrderSource> {
+    const { selector: topics, bounds } = period.read
+    for (const id of [period.since, period.until]) await source.byId.checkUnit(id)
+    const direction = new Direction(form.reverse)
+    const endId = (await source.byId.lastId()) + 1n
+    const page = await period.page(source.byId, direction, disordered.length > 0)
+    const options = { topics, match: bounds.match, direction, endId, disordered }
+    return new TimeOrderSource(source, options, page, form, bounds)
+  }
+
+  private constructor(
+    source: TimeSource,
+    options: ListedOptions,
+    { low, high }: Span,
+    form: RangeForm,
+    { limit, signal }: Period['read']['bounds'],
+  ) {
+    this.#source = source
+    this.#options = options
+    this.#form = form
+    this.#signal = signal
+    this.#start = form.reverse ? high : low
+    this.#end = form.reverse ? low : high
+    this.#left = limit
+  }
+
+  get isStale(): boolean {
+    return this.#isErased()
+  }
+
+  rewind(id: bigint, count: number): void {
+    const event = this.#last.find((one) => one.id === id)!
+    this.#start = this.#options.direction.before(placeOf(event))
+    this.#left += count
+    this.#merge = undefined
+  }
+
+  async next(): Promise<AnyRange[] | undefined> {
+    const { topics, direction } = this.#options
+    let events: LogEvent[] | undefined = []
+    while (events?.length === 0) {
+      if (this.#isClosed) return undefined
+      if (this.#signal?.aborted) throw abortedError(this.#signal)
+      if (this.#merge === undefined || this.isStale) {
+        const rest = direction.between(this.#start, this.#end)
+        this.#isErased = this.#source.byId.watchErasures(topics)
+        this.#merge = new TimeMerge(this.#source, this.#options, rest)
+      }
+      events = await this.#merge.step(this.#left)
+    }
+    if (events !== undefined) this.#pass(events)
+    if (events === undefined || this.#left === 0) await this.#checkTrims()
+    return events && rangesOfEvents(events, this.#form)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+  }
+
+  #pass(events: readonly LogEvent[]): void {
+    this.#last = events.slice()
+    this.#start = this.#options.direction.behind(placeOf(events.at(-1)!))
+    this.#left -= events.length
+    for (const { id } of events) if (id < this.#lowestId) this.#lowestId = id
+  }
+
+  /**
+   * A trim takes the lowest ids. So if the topic still has all events that the reader has got, these are the result
+   * of a read after that trim.
+   */
+  async #checkTrims(): Promise<void> {
+    const { topics } = this.#options
+    if (topics.type !== 'topic' || this.#lowestId === beyondAllIds) return
+    const firstId = await this.#source.byId.firstId(topics.topic)
+    this.isTorn = firstId > this.#lowestId
+    if (this.#left > 0) this.firstKeptId = firstId
+  }
+}

@@ -1,0 +1,124 @@
+/**
+ * The calls of a log that may go by time: `read`, `seek` and `histogram`. `time-trims.ts` serves trims and retention.
+ *
+ * An engine reads and counts by ids, and the id of most events tells their time. The others are *out of order*
+ * (`format/time-tags.ts`). The engine also keeps lists of those, which are sorted by time, and totals for each interval.
+ *
+ * 1. If the topics of a call have no such event, the engine's answer by ids is the result (`choice.ts`).
+ * 2. Otherwise a seek or a period merges an ordinary read with the lists (`time-merge.ts`). A histogram adds the
+ *    totals to the engine's counts, and reads the intervals that it cuts as periods.
+ * 3. A period with `follow`, or from a cursor, filters an ordinary read (`log-order-source.ts`).
+ */
+import type { BasicLogApi } from '../api/api.js'
+import type { LogEvent } from '../api/log-event.js'
+import type {
+  PositionInput,
+  ReadOptions,
+  ReadTopics,
+  SeekOptions,
+  TopicSelector,
+} from '../api/read-api.js'
+import type { HistogramBucket, HistogramOptions } from '../api/topic-api.js'
+import { checkQuery } from '../arguments/event-query.js'
+import { isTimePosition } from '../arguments/exact-position.js'
+import { exactHistogram } from '../arguments/histogram-options.js'
+import { checkReadTopics } from '../arguments/position.js'
+import { checkHistogram, countByIntervals, countByRuns } from '../histogram/histogram.js'
+import type { AnyRange, EventRange } from '../read/range-source.js'
+import { checkRead } from '../read/read-options.js'
+import type { Reader } from '../read/reader.js'
+import { plainTopicOf, seekByReads } from '../read/seek-by-reads.js'
+import { checkSeek } from '../read/seek-options.js'
+import { type StarLog, isStarTopic, readStarTopic } from '../read/star-topics.js'
+import { inOrderOr } from './choice.js'
+import { Period, isPeriod } from './period.js'
+import { PeriodRanges } from './period-ranges.js'
+import { countByTime } from './time-counts.js'
+import { seekByTime } from './time-seek.js'
+import type { TimeSource } from './time-source.js'
+
+export type ReadingLog = StarLog & Pick<BasicLogApi, 'read' | 'cursor'>
+
+export class TimeReads<Range extends EventRange<Range> & AnyRange> {
+  readonly #log: ReadingLog
+  readonly #source: TimeSource<Range>
+
+  constructor(log: ReadingLog, source: TimeSource<Range>) {
+    this.#log = log
+    this.#source = source
+  }
+
+  /** See `EventLogApi.read`. */
+  read(topics: ReadTopics, options: ReadOptions): Reader<LogEvent, Range> {
+    this.#source.byId.assertOpen()
+    if (!isStarTopic(topics)) return this.#read(topics, options)
+    return readStarTopic(this.#log, topics, (topic) => this.#read(topic, options))
+  }
+
+  /** See `EventLogApi.seek`. It may throw instead of rejecting. */
+  seek(
+    topics: ReadTopics,
+    position: PositionInput,
+    options: SeekOptions,
+  ): LogEvent | undefined | Promise<LogEvent | undefined> {
+    const source = this.#source
+    source.byId.assertOpen()
+    const seek = checkSeek(topics, position, options, source.byId.clock)
+    const { from, nearest, consistency } = seek
+    const topic = plainTopicOf(topics, seek, options)
+    const byId = (): ReturnType<typeof source.byId.seek> =>
+      topic === undefined
+        ? seekByReads(this.#log, topics, seek, options)
+        : source.byId.seek(topic, seek)
+    if (from.type !== 'id' || !isTimePosition(position)) return byId()
+    const selector = checkReadTopics(topics)
+    return inOrderOr(source, { selector, consistency }, byId, (disordered) => {
+      const selection = { topics: selector, match: checkQuery(options.match), disordered }
+      return seekByTime(source, selection, from.id, nearest)
+    })
+  }
+
+  /** See `EventLogApi.histogram`. */
+  async histogram(topics: TopicSelector, options: HistogramOptions): Promise<HistogramBucket[]> {
+    const source = this.#source
+    const { byId } = source
+    byId.assertOpen()
+    const exact = exactHistogram(options, byId.clock)
+    const { selector, ...range } = checkHistogram(topics, exact, byId.intervalMs)
+    for (const id of [exact.since, exact.until]) await byId.checkUnit(id)
+    const inOrder = (): Promise<HistogramBucket[]> =>
+      (byId.counts === 'runs' ? countByRuns : countByIntervals)(
+        {
+          count: (part) => byId.count(selector, part),
+          read: (period) => byId.read(checkRead(topics, period, byId.clock)),
+        },
+        range,
+      )
+    return await inOrderOr(source, { selector, consistency: 'local' }, inOrder, () =>
+      countByIntervals(
+        {
+          count: (part) => countByTime(source, selector, part),
+          read: (period) => this.#read(topics, period),
+        },
+        range,
+      ),
+    )
+  }
+
+  #read(topics: ReadTopics, options: ReadOptions): Reader<LogEvent, Range> {
+    const source = this.#source
+    const { byId, lists } = source
+    if (!isPeriod(options)) return byId.read(checkRead(topics, options, byId.clock))
+    const period = new Period(topics, options, byId.clock)
+    const reader = byId.read(period.read)
+    const { known } = reader
+    reader.divert = (ordinary, asBlocks) => new PeriodRanges(source, period, ordinary, asBlocks)
+    if (known !== undefined) {
+      reader.known = () =>
+        lists.orderOf(period.read.selector) === 'ordered' && !period.continuesDisorder
+          ? known()
+          : undefined
+    }
+    return reader
+  }
+}
