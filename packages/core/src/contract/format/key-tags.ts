@@ -18,7 +18,7 @@ class KeyedAttributes extends EventAttributes {
   readonly #storedTags: readonly string[]
 
   constructor(type: string | undefined, stored: readonly string[], json: string | undefined) {
-    super(type, stored.slice(0, stored.findIndex(isKeyTag)), json)
+    super(type, stored.slice(0, stored.findIndex(isHiddenTag)), json)
     this.#storedTags = stored
   }
 
@@ -33,18 +33,24 @@ export function storedAttributes(
   tags: readonly string[],
   metadataJson: string | undefined,
 ): EventAttributes {
-  return tags.length > 0 && isKeyTag(tags[tags.length - 1]!)
+  return tags.length > 0 && isHiddenTag(tags[tags.length - 1]!)
     ? new KeyedAttributes(type, tags, metadataJson)
     : new EventAttributes(type, tags, metadataJson)
 }
 
-/** The tags of a key that outlast a redaction. The digest goes, because it could confirm a guess of the content. */
+/** The hidden tags that outlast a redaction. The digest of a key goes, because it could confirm a guess of the content. */
 export function lastingKeyTags(attributes: EventAttributes | undefined): string[] {
   return (attributes?.storedTags ?? []).filter(
-    (tag) => isKeyTag(tag) && tag[0] !== keyTagMarks.digest,
+    (tag) => isHiddenTag(tag) && tag[0] !== keyTagMarks.digest,
   )
 }
 
+/** Whether a tag is the first one of an idempotency key. */
 export function isKeyTag(tag: string): boolean {
+  return tag[0] === keyTagMarks.key
+}
+
+/** Whether a tag belongs to an idempotency key, or to the time of an event (`time-tags.ts`). */
+export function isHiddenTag(tag: string): boolean {
   return tag.charCodeAt(0) < 0x20
 }
