@@ -27,8 +27,8 @@ export const mutants: Mutant[] = [
     name: 'an upcast gives NaN beside a transform without an error',
     promise,
     file: check,
-    before: '? isMissing : isBroken',
-    after: '? isMissing : (): boolean => false',
+    before: 'isBroken(old.value, path) && !wasBroken(path)',
+    after: 'false',
     tests,
   },
   {

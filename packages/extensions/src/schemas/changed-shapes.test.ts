@@ -74,6 +74,7 @@ describe('an output that was stored before the schema changed', () => {
 
   test.each<SchemaDefinition>([
     z.object({ megabytes: z.string() }),
+    z.object({ megabytes: z.enum(['few', 'many']) }),
     v.object({ megabytes: v.string() }),
     type({ megabytes: 'string' }),
   ])('throws if a field has another type (%#)', async (schema) => {
@@ -337,6 +338,17 @@ describe('an unchanged schema', () => {
     },
   )
 
+  test.each([undefined, null, Number.NaN, 7])(
+    'keeps a computed field for which the transform now finds %s',
+    async (later) => {
+      let price: unknown = 5
+      const schema = z.object({ sku: z.string() }).transform((data) => ({ ...data, price }))
+      await store(schema, { sku: 'a' })
+      price = later
+      expect(await read(schema)).toEqual([{ sku: 'a', price: 5 }])
+    },
+  )
+
   test('gives a transform only the input and its own output', async () => {
     const hash = vi.fn<(text: string) => string>((text) => `#${text}`)
     const schema = z.object({ password: z.string().transform(hash), a: length })
@@ -388,6 +400,16 @@ describe('the result of an upcast', () => {
     const schema = inBytes.extend({ pin }).transform(({ bytes }) => ({ bytes }))
     expect(await read({ schema, upcasts: [() => ({ bytes: 1 })] })).toEqual([{ bytes: 1 }])
     await expect(read({ schema, upcasts: [misspelt] })).rejects.toThrow('data.bytes')
+  })
+
+  test.each([true, false])('may pass on what the schema has made undefined (%s)', async (exact) => {
+    const before = z.object({ nick: z.nullable(z.string()).transform((text) => text ?? undefined) })
+    await store(before, { nick: null }, exact)
+    const schema = versions(before).next(before.extend({ age: z.number() }), (data) => ({
+      ...data,
+      age: 0,
+    }))
+    expect(await read(schema)).toEqual([{ nick: undefined, age: 0 }])
   })
 
   test('may have dates for fields that take text and for fields that take a Date', async () => {

@@ -269,17 +269,17 @@ export class EventSchema {
     const present = (stored: unknown): unknown => this.upcast(stored, Number(version), event)
     if (mark !== undefined) {
       const wasOwnInput = event.metadata?.['schemaVersion'] !== outputVersion(mark.version)
-      const value = present(outputOf(event, mark, subject))
+      const stored = outputOf(event, mark, subject)
       const noted = event.metadata?.[trialNoteName]
       const note = typeof noted === 'string' ? noted : undefined
-      return checked({ value, subject, isUpcast, wasOwnInput, note })
+      return checked({ value: present(stored), stored, subject, isUpcast, wasOwnInput, note })
     }
     const earlier = this.#earlier?.[Number(version) - 1]
     if (earlier === undefined) return this.validate(present(event.data), subject)
     const output = this.validate(event.data, subject, earlier)
     const wasOwnInput = hasJson(output, event.data)
     const value = present(output)
-    return checked({ value, subject, isUpcast, wasOwnInput })
+    return checked({ value, stored: output, subject, isUpcast, wasOwnInput })
   }
 
   #checked(old: OldOutput): unknown {

@@ -9,6 +9,8 @@ import { type Run, type Verdict, isBroken, issuesOf } from './verdict.js'
 /** A stored output, or what upcasts have made of one. */
 export interface OldOutput {
   readonly value: unknown
+  /** The output before any upcast. */
+  readonly stored: unknown
   /** Names the event, as the beginning of a sentence. */
   readonly subject: string
   readonly isUpcast: boolean
@@ -81,12 +83,15 @@ export class Comparison {
     return { issues: issuesOf(asItIs).filter((issue) => names.has(fieldOf(issue))) }
   }
 
-  /** The new fields that an upcast has left out. It may say with `undefined` that an optional field has no value. */
+  /** True if the output says with `undefined` that the field has no value. */
+  isSet({ places }: Field): boolean {
+    return places.every(({ path }) => isBroken(this.old.value, path))
+  }
+
+  /** The new fields that an upcast has left out. */
   unsetFields(): string[] {
-    const isSet = ({ places }: Field): boolean =>
-      places.every(({ path }) => isBroken(this.old.value, path))
     return this.trial.absentFields
-      .filter((field) => !isSet(field) && (this.note?.isNew('absent', field.name) ?? true))
+      .filter((field) => !this.isSet(field) && (this.note?.isNew('absent', field.name) ?? true))
       .map(({ name }) => name)
   }
 

@@ -9,7 +9,16 @@ import { Comparison, type OldOutput, copyOf } from './old-output.js'
 import { changesOf, fieldOf, formOf, isEqual, nameOf } from './output-changes.js'
 import type { Finding, Trial } from './output-trial.js'
 import { SchemaError } from './schema-error.js'
-import { type Issue, type Run, isBroken, isMissing, isOfType, issuesOf, pathOf } from './verdict.js'
+import {
+  type Issue,
+  type Path,
+  type Run,
+  isBroken,
+  isMissing,
+  isOfType,
+  issuesOf,
+  pathOf,
+} from './verdict.js'
 
 /** A transform may be slow, as a password's hash is. So the check remembers this many forms that need nothing. */
 const formsMax = 100
@@ -80,13 +89,16 @@ export class OutputCheck {
     if ('issues' in verdict) {
       const issues = issuesOf(verdict)
       refuseIncomplete(comparison, issues)
-      refuse(old, 'mistyped', issues.filter(isOfType).map(fieldOf))
+      refuse(old, 'mistyped', issues.filter((issue) => isOfType(issue, old.value)).map(fieldOf))
       if (note && !isOtherMember())
         refuse(old, 'unknown', note.newFields(comparison.trial, ['absent']))
       this.#warn(old, 'does not match its schema in', issues.map(fieldOf))
       return old.value
     }
     if (isEqual(old.value, verdict.output)) return old.value
+    // A field that a transform computes may come out otherwise today, although the schema is the same.
+    if (note === undefined || note.hadComputedFields)
+      return this.#completed(comparison, verdict.output)
     const { added, lost, changed, retyped } = comparison.differences(verdict.output)
     if (lost.length > 0 && isOtherMember()) {
       this.#warn(old, 'does not match its schema in', lost)
@@ -118,7 +130,9 @@ export class OutputCheck {
     }
     const { added, lost, changed, retyped } = comparison.differences(verdict.output)
     refuse(old, 'mistyped', retyped.filter(isNewType))
-    const defaults = added.filter(({ name }) => note?.isNew('added', name) ?? true)
+    const defaults = added.filter(
+      (field) => note?.isNew('added', field.name) ?? !comparison.isSet(field),
+    )
     if (lost.length + changed.length + retyped.length === 0)
       return this.#filled(comparison, verdict.output, defaults)
     if (note === undefined) this.#warn(old, 'lacks', namesOf(defaults))
@@ -138,13 +152,19 @@ export class OutputCheck {
       else if (note) this.#warn(old, 'may lack a default in', comparison.unsetFields())
       return old.value
     }
-    if (isEqual(old.value, verdict.output)) return old.value
-    const { added, lost, changed, retyped } = comparison.differences(verdict.output)
+    return isEqual(old.value, verdict.output)
+      ? old.value
+      : this.#completed(comparison, verdict.output)
+  }
+
+  /** Keeps all that the output has, and adds the defaults that it lacks. */
+  #completed(comparison: Comparison, output: unknown): unknown {
+    const { old } = comparison
+    const { added, lost, changed, retyped } = comparison.differences(output)
     this.#warn(old, 'has another type than its schema in', retyped)
     if (added.length === 0) return old.value
     if (lost.length === 0 || old.wasOwnInput) {
-      if (changed.length + retyped.length === 0)
-        return this.#filled(comparison, verdict.output, added)
+      if (changed.length + retyped.length === 0) return this.#filled(comparison, output, added)
       const unset = comparison.unsetFields()
       refuse(
         old,
@@ -186,9 +206,15 @@ export class OutputCheck {
 
 /** If the output has always lacked a field that its schema requires, only a broken value is sure to be wrong. */
 function refuseIncomplete({ old, note }: Comparison, issues: readonly Issue[]): void {
-  const isWrong = old.wasOwnInput || note?.hadAllFields ? isMissing : isBroken
-  const wrong = issues.filter((issue) => isWrong(old.value, pathOf(issue)))
-  refuse(old, 'missing', wrong.map(fieldOf))
+  const hadAllFields = old.wasOwnInput || note?.hadAllFields === true
+  // The schema of the append may have made a field `undefined`, and an upcast has only passed that on.
+  const wasBroken = (path: Path): boolean => old.stored !== old.value && isBroken(old.stored, path)
+  const wrong = issues
+    .map(pathOf)
+    .filter((path) =>
+      hadAllFields ? isMissing(old.value, path) : isBroken(old.value, path) && !wasBroken(path),
+    )
+  refuse(old, 'missing', wrong.map(nameOf))
 }
 
 /** Throws SchemaError if there are fields. */

@@ -28,8 +28,15 @@ const findings = ['absent', 'added', 'missing', 'mistyped'] as const
 
 export type Finding = (typeof findings)[number]
 
-/** Entries for a schema that has refused the input, and for one that may require fields which its output lacks. */
-const [refusedEntry, partialEntry] = ['!', '?']
+/** The entries that are no checksums. */
+const signs = {
+  /** The schema has refused the input. */
+  refused: '!',
+  /** The same, and it may require fields that its output lacks. */
+  partial: '?',
+  /** The output has a field that the schema does not take as input. */
+  computed: '+',
+}
 
 /** Each finding has the names of its fields. */
 export interface Trial extends Readonly<Record<Finding, readonly string[]>> {
@@ -61,7 +68,7 @@ export function trialOf(run: Run, output: unknown, json: unknown, wasInput?: Was
     added: fieldsBeyond(other, output).map(({ name }) => name),
     missing: issues.filter(isAbsent).map(fieldOf),
     mistyped: [
-      ...issues.filter((issue) => isOfType(issue) && !isAbsent(issue)).map(fieldOf),
+      ...issues.filter((issue) => isOfType(issue, output) && !isAbsent(issue)).map(fieldOf),
       ...retyped.map(({ path }) => nameOf(path)),
     ],
   }
@@ -74,13 +81,14 @@ export function asJson(output: unknown): unknown {
 }
 
 /** The text is `REREADS:ENTRIES`. An entry is the checksum of a finding or a kind with the name of its field, or a sign. */
-export function noteText(trial: Trial): string | undefined {
+export function noteText(trial: Trial, hasComputedFields = false): string | undefined {
   const { verdict, missing, kinds, rereads } = trial
   const entries = new Set(kinds)
   for (const finding of findings)
     for (const name of trial[finding]) entries.add(checksumOf(finding, name))
+  if (hasComputedFields) entries.add(signs.computed)
   if ('issues' in verdict)
-    entries.add(missing.length > 0 || verdict.issues.length === 0 ? partialEntry : refusedEntry)
+    entries.add(missing.length > 0 || verdict.issues.length === 0 ? signs.partial : signs.refused)
   return entries.size > entriesMax ? undefined : `${rereads.length}:${[...entries].join()}`
 }
 
@@ -98,7 +106,11 @@ export class TrialNote {
 
   /** False if a transform has renamed or dropped a required field. A later schema then misses it too. */
   get hadAllFields(): boolean {
-    return !this.#entries.has(partialEntry)
+    return !this.#entries.has(signs.partial)
+  }
+
+  get hadComputedFields(): boolean {
+    return this.#entries.has(signs.computed)
   }
 
   isNew(finding: Finding, name: string): boolean {

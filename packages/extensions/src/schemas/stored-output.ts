@@ -1,6 +1,7 @@
 /** By default, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
 import { ArgumentError } from '@goethe/core'
-import { dataOfJson } from './data-fields.js'
+import { absentFields } from './absent-fields.js'
+import { dataOfJson, fieldsBeyond } from './data-fields.js'
 import { kindsOfInput } from './input-kinds.js'
 import { hasLongNumber } from './long-numbers.js'
 import { encodeOutput } from './output-json.js'
@@ -90,5 +91,12 @@ function tried(data: CheckedData, json: string): { isOwnInput: boolean; note: st
   const isOwnInput = 'output' in verdict && isSameOutput(output, verdict.output)
   const fitting =
     isOwnInput && trial.kinds.length > 0 ? trialOf(run, output, dataOfJson(json)) : trial
-  return { isOwnInput, note: noteText(fitting) }
+  return { isOwnInput, note: noteText(fitting, isOwnInput && hasComputedFields(data)) }
+}
+
+function hasComputedFields({ json, output, run }: CheckedData): boolean {
+  const added = fieldsBeyond(output, dataOfJson(json))
+  if (added.length === 0) return false
+  const asked = absentFields(json, run).map(({ name }) => name)
+  return added.some(({ name }) => !asked.includes(name))
 }

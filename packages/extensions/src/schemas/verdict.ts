@@ -58,8 +58,21 @@ export function isBroken(data: unknown, path: Path): boolean {
 /** The standard does not tell a wrong type from a broken rule, so these are the words of zod and arktype. */
 const codesOfTypes = new Set(['invalid_type', 'invalid_union', 'domain', 'proto', 'union'])
 
-export function isOfType(issue: Issue): boolean {
-  // valibot has `kind`. zod takes an integer for a type with a `format`.
-  const { code = '', kind, format } = issue as Partial<Record<string, string>> & Issue
+interface KnownIssue extends Issue {
+  readonly code?: string
+  /** Of valibot. */
+  readonly kind?: string
+  /** zod takes an integer for a type with a format. */
+  readonly format?: string
+  /** The members of an enum of zod. */
+  readonly values?: readonly unknown[]
+}
+
+export function isOfType(issue: KnownIssue, data: unknown): boolean {
+  const { code = '', kind, format, values } = issue
+  if (code === 'invalid_value' && Array.isArray(values)) {
+    const value = valueAt(data, pathOf(issue).map(String))
+    return !values.some((member) => typeof member === typeof value)
+  }
   return kind === 'schema' || (codesOfTypes.has(code) && format === undefined)
 }
