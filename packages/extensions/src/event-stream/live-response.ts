@@ -147,7 +147,7 @@ async function missedOldEvents(
     const missedId = await firstIdOf(missed)
     if (missedId === undefined) return false
     const recentId = await firstIdOf(
-      log.read(topics, { since: resumableSince, limit: 1, ...options }),
+      log.read(topics, { from: resumableSince, limit: 1, ...options }),
     )
     return recentId === undefined || missedId < recentId
   } catch (error) {

@@ -1,10 +1,10 @@
 import type { Delivery } from '@goethe/core'
-import { warn } from '@goethe/core/internal'
+import { dateOf, warn } from '@goethe/core/internal'
 import type { NewerVersionError } from './schema-error.js'
 
 /**
- * An event waits for a quarter of its age. So it soon reaches a new worker during an update, and costs
- * one delivery a minute if no such worker comes. Unlike a count of deliveries, the age is known to all workers.
+ * An event waits for a quarter of the time since its receipt. So it soon reaches a new worker during an update, and costs
+ * one delivery a minute if no such worker comes. Unlike a count of deliveries, that time is known to all workers.
  */
 const delayShareOfAge = 1 / 4
 const delayMsMin = 1000
@@ -28,7 +28,7 @@ export class NewerEvents {
   /** Resolves and rejects as `postpone` does. */
   leave(delivery: Delivery, error: NewerVersionError): Promise<void> {
     this.#warn(delivery, error)
-    const ageMs = Date.now() - delivery.event.time.getTime()
+    const ageMs = Date.now() - dateOf(delivery.event.id).getTime()
     const delayMs = Math.min(Math.max(ageMs * delayShareOfAge, delayMsMin), delayMsMax)
     return delivery.postpone({ delayMs })
   }

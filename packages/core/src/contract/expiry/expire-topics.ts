@@ -3,7 +3,7 @@ import type { ExpireOptions, ExpireResult, ExpiryLog } from '../api/expiry-api.j
 import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { checkReadable } from '../arguments/awaited-log.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
-import { dateOf, systemClock } from '../clock.js'
+import { dateOf, nanoseconds, systemClock } from '../clock.js'
 import { ArgumentError } from '../errors.js'
 import { isOwnTopic, ownTopicPrefix } from '../format/own-records.js'
 import { removalNow } from '../removal/removal-time.js'
@@ -47,7 +47,8 @@ export async function expireTopics(
   const beforeMs = dateOf(now).getTime() - ageMs
   // No event is older than 1970.
   if (beforeMs <= 0) return { events: 0, topics: 0, held: 0 }
-  return new ExpiryRun(log, { prefix, before: new Date(beforeMs), deleteEmpty, signal }).run()
+  const before = nanoseconds(new Date(beforeMs))
+  return new ExpiryRun(log, { prefix, before, deleteEmpty, signal }).run()
 }
 
 function checkPrefix(prefix: unknown): void {

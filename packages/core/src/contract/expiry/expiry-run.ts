@@ -14,7 +14,8 @@ const topicsInFlightMax = 50
 
 interface ExpirySettings {
   readonly prefix: string
-  readonly before: Date
+  /** An id, because events expire by the time of their receipt. */
+  readonly before: bigint
   readonly deleteEmpty: boolean
   readonly signal: AbortSignalLike | undefined
 }
@@ -92,7 +93,7 @@ export class ExpiryRun {
     const { before, deleteEmpty } = this.#settings
     const { first, last } = await this.#log.describe(topic)
     // The trim comes first, because only a trim tells consumers of the unfinished events that they lose.
-    if (first !== undefined && first.time < before) {
+    if (first !== undefined && first.id < before) {
       const trimmed = await this.#log.trim(topic, { before })
       this.#result.events += trimmed.count
       if (trimmed.heldBy !== undefined) {
@@ -100,7 +101,7 @@ export class ExpiryRun {
         return
       }
     }
-    if (deleteEmpty && last.time < before && (await this.#delete(topic, last.id)))
+    if (deleteEmpty && last.id < before && (await this.#delete(topic, last.id)))
       this.#result.topics++
   }
 

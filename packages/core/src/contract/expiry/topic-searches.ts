@@ -9,18 +9,18 @@ const pageBytesMax = 4 * 1024 * 1024
 
 const listedTopicsMax = 1000
 
-/** Reads the old events. No read is open between two pages, because it would keep the space of trimmed events. */
+/** Reads the events before an id. No read is open between two pages, because it would keep the space of trimmed events. */
 export async function* topicsOfOldEvents(
   log: ExpiryLog,
   prefix: string,
-  until: Date,
+  to: bigint,
   signal: AbortSignalLike | undefined,
 ): AsyncGenerator<{ topics: string[]; isLast: boolean }, undefined> {
   let after = 0n
   for (let isLast = false; !isLast;) {
     const topics = new Set<string>()
     let [count, bytes] = [0, 0]
-    const options = { from: { after }, until, limit: pageEventsMax, signal }
+    const options = { from: { after }, to, limit: pageEventsMax, signal }
     for await (const event of log.read({ prefix }, options)) {
       topics.add(event.topic)
       after = event.id
