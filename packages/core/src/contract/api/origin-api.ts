@@ -4,6 +4,8 @@ export interface DeadLetterOrigin {
   readonly topic: string
   readonly id: string
   readonly sequence: number
+  /** The time of that event in ISO 8601. Missing if it is the time of its id. */
+  readonly time?: string | undefined
   /** The consumer that failed on the event. */
   readonly consumer: string
   readonly attempts: number

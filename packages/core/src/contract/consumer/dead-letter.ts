@@ -5,6 +5,7 @@ import type { LogEvent } from '../api/log-event.js'
 import { isOverSeveral } from '../arguments/cursor-topics.js'
 import type { AppendPart } from '../append/append-part.js'
 import { originsOf } from '../format/dead-letter-origin.js'
+import { carriedMs } from '../format/time-tags.js'
 import { errorCausesMax, errorStackMax, errorTextMax, letterOriginsMax } from '../limits.js'
 
 /** What a consumer knows about an event that it gives up. */
@@ -33,6 +34,7 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
     topic: event.topic,
     id: String(event.id),
     sequence: event.sequence,
+    ...(carriedMs(event.attributes) !== undefined && { time: event.time.toISOString() }),
     consumer,
     attempts,
     ...(isOverSeveral(topics) && { consumerTopics: topics }),

@@ -6,6 +6,7 @@ import type { DeadLetterOrigin } from '../api/dead-letter-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import { isOwnTopic } from './own-records.js'
+import { withTime } from './timed-attributes.js'
 
 /** The last part of the name of each default dead-letter topic. */
 export const lettersName = 'dead-letters'
@@ -57,8 +58,9 @@ export function withOriginOf(event: Pick<LogEvent, 'attributes'>, metadataJson: 
 
 function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
   const { topic, id, sequence, consumer, attempts, consumerTopics } = origin
+  const time = msOf(origin) === undefined ? undefined : origin.time
   const before = isOrigin(origin.before) ? bare(origin.before) : undefined
-  return { topic, id, sequence, consumer, attempts, consumerTopics, before }
+  return { topic, id, sequence, time, consumer, attempts, consumerTopics, before }
 }
 
 /**
@@ -117,5 +119,14 @@ export function originalOf(event: LogEvent): LogEvent | undefined {
   const { type, tags } = event
   const hasAttributes = type !== undefined || tags.length > 0 || json !== undefined
   const attributes = hasAttributes ? new EventAttributes(type, tags, json) : undefined
-  return new LogEvent(BigInt(origin.id), origin.sequence, origin.topic, event.payload, attributes)
+  const id = BigInt(origin.id)
+  const timed = withTime(attributes, id, msOf(origin))
+  return new LogEvent(id, origin.sequence, origin.topic, event.payload, timed)
+}
+
+/** The time of an event that was out of order. An import may have any value there. */
+function msOf({ time }: DeadLetterOrigin): number | undefined {
+  const ms =
+    typeof time === 'string' && /^\d{4}-[\d-]{5}T[\d:.]{12}Z$/.test(time) && Date.parse(time)
+  return ms !== false && ms >= 0 ? ms : undefined
 }
