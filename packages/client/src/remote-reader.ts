@@ -19,8 +19,7 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
     const source = this.#open()
     this.#loading.add(source)
     try {
-      const { limit, since, until } = this.#bounds
-      const takesAll = limit === Infinity && (since ?? until) === undefined
+      const takesAll = this.#bounds.limit === Infinity
       const events = (takesAll ? await source.load() : undefined) as Event[] | undefined
       return (
         events ??

@@ -145,7 +145,7 @@ function clockTests({ test }: Suite): void {
       clock.advance(7_200_000)
       await log.append(topic, 'second')
       assertEqual((await log.seek(topic, 'start'))?.time, dateOf(now))
-      assertEqual(await namesOf(log, { since: '-1h' }), ['second'])
+      assertEqual(await namesOf(log, { since: dateOf(now + 3_600_000_000_000n) }), ['second'])
       assertEqual(await namesOf(log, { since: may(1) }, '*'), ['first', 'second', 'ahead'])
     } finally {
       undo()

@@ -19,6 +19,7 @@ const events = fc.record({
   type: text,
   tags: fc.array(text, { maxLength: 3 }),
   metadata: text,
+  time: fc.option(fc.bigInt(0n, 2n ** 64n - 1n), { nil: undefined }),
 })
 
 it('writes the bytes that protobuf-es writes', () => {
@@ -32,7 +33,7 @@ it('writes the bytes that protobuf-es writes', () => {
 
 it('knows every field of an event', () => {
   const names = EventSchema.fields.map(({ name }) => name)
-  expect(names.join(' ')).toBe('topic id sequence payload type tags metadata')
+  expect(names.join(' ')).toBe('topic id sequence payload type tags metadata time')
 })
 
 it('encodes the messages of ReadEvents', () => {

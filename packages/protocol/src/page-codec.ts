@@ -10,7 +10,15 @@ import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
 
 const fields = {
   pages: 0x0a,
-  page: { number: 0x08, read: 0x12, more: 0x18, loaded: 0x22, response: 0x2a, error: 0x32 },
+  page: {
+    number: 0x08,
+    read: 0x12,
+    more: 0x18,
+    loaded: 0x22,
+    response: 0x2a,
+    error: 0x32,
+    byTime: 0x38,
+  },
 } as const
 
 /** The beginning of a read, or the outcome of a short call. */
@@ -25,22 +33,27 @@ export interface ReadPage {
   /** In place of `read`: the encoded response to a short call, or its error. */
   readonly response?: Uint8Array | undefined
   readonly error?: ErrorMessage | undefined
+  /** True if the read is a period, and the server has applied it. */
+  readonly byTime?: boolean | undefined
 }
 
 type Content = ReturnType<typeof loadedEventsOf>
 
 export function encodePages(pages: readonly ReadPage[]): Uint8Array {
   const encoded = mapped(pages, (page) => {
-    const { number, more } = page
+    const { number, more, byTime } = page
     const [tag, content] = contentOf(page)
-    const size = varintFieldSize(number) + bytesFieldSize(content.size) + (more ? 2 : 0)
-    return { number, tag, content, more, size }
+    const size =
+      varintFieldSize(number) + bytesFieldSize(content.size) + (more ? 2 : 0) + (byTime ? 2 : 0)
+    return { number, tag, content, more, byTime, size }
   })
   const writer = new MessageWriter(encoded.reduce((sum, { size }) => sum + bytesFieldSize(size), 0))
-  for (const { number, tag, content, more, size } of encoded) {
+  for (const { number, tag, content, more, byTime, size } of encoded) {
     writer.varint(fields.pages).varint(size).varintField(fields.page.number, number)
     content.write(writer.varint(tag).varint(content.size))
-    writer.varintField(fields.page.more, more ? 1 : 0)
+    writer
+      .varintField(fields.page.more, more ? 1 : 0)
+      .varintField(fields.page.byTime, byTime ? 1 : 0)
   }
   return writer.bytes
 }
@@ -77,6 +90,7 @@ function readPage(reader: MessageReader): ReadPage {
   let response: Uint8Array | undefined
   let error: ErrorMessage | undefined
   let loaded: LogEvent[] | undefined
+  let byTime: boolean | undefined
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.page.number) number = reader.varint()
     else if (tag === fields.page.read) read = decodeRead(reader.view())
@@ -84,7 +98,8 @@ function readPage(reader: MessageReader): ReadPage {
     else if (tag === fields.page.loaded) loaded = decodeLoadedEvents(reader.view())
     else if (tag === fields.page.response) response = reader.view()
     else if (tag === fields.page.error) error = fromBinary(ErrorSchema, reader.view())
+    else if (tag === fields.page.byTime) byTime = reader.bool()
     else reader.skip(tag)
   }
-  return { number, read, more, loaded, response, error }
+  return { number, read, more, loaded, response, error, byTime }
 }

@@ -53,6 +53,10 @@ const otherFields = fc.oneof(
   fc.record({ to: uint64 }),
   fc.record({ limit: uint64 }),
   fc.record({ point: text }),
+  fc.record(
+    { since: uint64, until: uint64, afterTime: uint64, logOrder: fc.boolean() },
+    { requiredKeys: [] },
+  ),
   fc.constantFrom({ follow: true }, {}),
 )
 
@@ -113,7 +117,7 @@ it('knows every field of a request', () => {
   )
   expect(names).toEqual([
     'number read load call',
-    'topics from to reverse limit follow consistency match attributes merged_blocks key_tags point',
+    'topics from to reverse limit follow consistency match attributes merged_blocks key_tags point since until after_time log_order places',
     'method request',
   ])
 })

@@ -98,6 +98,7 @@ function isTopicRead(page: PageRequest): page is TopicRead {
   if (read?.topics?.topics.case !== 'topic' || number > Number.MAX_SAFE_INTEGER) return false
   return (
     (page.call ?? read.to ?? read.point) === undefined &&
+    (read.since ?? read.until ?? read.afterTime ?? read.logOrder ?? read.places) === undefined &&
     (read.from === undefined || isNumeric(read.from)) &&
     (read.limit ?? 0) <= Number.MAX_SAFE_INTEGER &&
     !read.follow

@@ -14,6 +14,7 @@ const fields = {
   beganAfter: 0x11,
   point: 0x1a,
   nextBytes: 0x20,
+  byTime: 0x28,
   range: { topic: 0x0a, block: 0x12, from: 0x18, to: 0x20 },
 } as const
 
@@ -26,18 +27,26 @@ export interface ReadMessage {
   point?: string | undefined
   /** In a heartbeat: the approximate size of the next message, if that is large. */
   nextBytes?: number | undefined
+  /** In the first message of a period: true if the server has applied it. */
+  byTime?: boolean | undefined
 }
 
 const names = new NameCache()
 const encoder = new TextEncoder()
 
-export function encodeRead({ ranges, beganAfter, point, nextBytes = 0 }: ReadMessage): Uint8Array {
+export function encodeRead(message: ReadMessage): Uint8Array {
+  const { ranges, beganAfter, point, nextBytes = 0 } = message
+  const byTime = message.byTime === true ? 1 : 0
   const sizes = ranges.map(rangeSize)
   const blocks = sizes.reduce((sum, size) => sum + bytesFieldSize(size), 0)
   const pointBytes = point === undefined ? undefined : encoder.encode(point)
   const pointSize = pointBytes === undefined ? 0 : bytesFieldSize(pointBytes.length)
   const writer = new MessageWriter(
-    blocks + (beganAfter === undefined ? 0 : 9) + pointSize + varintFieldSize(nextBytes),
+    blocks +
+      (beganAfter === undefined ? 0 : 9) +
+      pointSize +
+      varintFieldSize(nextBytes) +
+      varintFieldSize(byTime),
   )
   for (const [index, { block, from, to }] of ranges.entries()) {
     writer
@@ -50,7 +59,7 @@ export function encodeRead({ ranges, beganAfter, point, nextBytes = 0 }: ReadMes
   }
   if (beganAfter !== undefined) writer.fixed64Field(fields.beganAfter, beganAfter)
   if (pointBytes !== undefined) writer.bytesField(fields.point, pointBytes)
-  return writer.varintField(fields.nextBytes, nextBytes).bytes
+  return writer.varintField(fields.nextBytes, nextBytes).varintField(fields.byTime, byTime).bytes
 }
 
 function rangeSize({ block, from, to }: BlockRange): number {
@@ -75,6 +84,7 @@ export function decodeRead(bytes: Uint8Array): ReadMessage {
     } else if (tag === fields.beganAfter) message.beganAfter = reader.fixed64()
     else if (tag === fields.point) message.point = reader.string()
     else if (tag === fields.nextBytes) message.nextBytes = reader.varint()
+    else if (tag === fields.byTime) message.byTime = reader.bool()
     else reader.skip(tag)
   }
   return message

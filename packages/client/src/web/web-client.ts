@@ -63,7 +63,9 @@ import {
   checkErasureOptions,
   checkHistory,
   checkPauseConsumer,
+  checkQuery,
   checkRead,
+  checkReadTopics,
   checkRedact,
   checkReplay,
   checkReport,
@@ -80,7 +82,9 @@ import {
   cursorOwner,
   erasing,
   exactHistogram,
+  exactPeriod,
   exactTrim,
+  isTimePosition,
   isAgeText,
   removalNow,
   hasConditions,
@@ -98,18 +102,19 @@ import {
   wholeCursorList,
   wholeScheduledList,
   wholeTopicList,
-  watchTimes,
+  textOfTime,
   withJson,
   withoutIndex,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError, deleting } from '../connection/error-kinds.js'
+import { PastAppends } from '../past-appends.js'
 import { type RemoteCursor, remoteCursor } from '../remote-cursor.js'
 import { AppendSender } from './append/append-sender.js'
 import { WebConsumer } from './consume/web-consumer.js'
 import { httpCursor } from './http-cursor.js'
 import type { CheckedWebOptions } from './options.js'
-import { idText, positionText, topicsQuery } from './query.js'
+import { idText, matchText, positionText, topicsQuery } from './query.js'
 import { type EventJson, eventOfJson } from './read/event-json.js'
 import { EventPages } from './read/event-pages.js'
 import { WebReader } from './read/event-reader.js'
@@ -147,6 +152,7 @@ export class WebClient implements BasicLogApi {
   readonly #clock: Clock
   readonly #owner: CursorOwner
   readonly #holds = new DeclaredHolds((...given) => this.#storeHold(...given))
+  readonly #pastAppends: PastAppends
   #closing: Promise<void> | undefined
 
   /** @internal Use `connect`. */
@@ -155,6 +161,7 @@ export class WebClient implements BasicLogApi {
     this.#clock = this.#requests.options.clock
     this.#owner = cursorOwner(this, this.#clock)
     this.#sender = new AppendSender(this.#requests)
+    this.#pastAppends = new PastAppends(this.#requests.earlier, this.#clock)
   }
 
   /**
@@ -177,7 +184,9 @@ export class WebClient implements BasicLogApi {
       )
       checkSignal(options?.signal)
       this.#assertOpen()
-      return watchTimes(this, [part], this.#sender.append(part, options?.signal))
+      if (!this.#pastAppends.delays(part)) return this.#sender.append(part, options?.signal)
+      const send = (): Promise<Receipt> => this.#sender.append(part, options?.signal)
+      return this.#calls.add(this.#pastAppends.send([part], options?.signal, send))
     } catch (error) {
       // Not an async function, whose promise would hide the caller in the stack of a rejection.
       return Promise.reject(error as Error)
@@ -189,7 +198,9 @@ export class WebClient implements BasicLogApi {
       const parts = checkAppendAll(entries, options, this.#clock)
       checkSignal(options.signal)
       this.#assertOpen()
-      return watchTimes(this, parts, this.#sender.appendAll(parts, options.signal))
+      const send = (): Promise<Receipt[]> => this.#sender.appendAll(parts, options.signal)
+      if (!parts.some((part) => this.#pastAppends.delays(part))) return send()
+      return this.#calls.add(this.#pastAppends.send(parts, options.signal, send))
     } catch (error) {
       return Promise.reject(error as Error)
     }
@@ -243,8 +254,9 @@ export class WebClient implements BasicLogApi {
   ): DisposableReader<EventOf<Shape>> {
     this.#assertOpen()
     const { bounds, follow, ...checked } = checkRead(topics, options, this.#clock)
-    const { match, to, since, until, limit } = bounds
-    const request = { ...checked, match, to, since, until, limit, signal: options.signal }
+    const { match, to, limit } = bounds
+    const period = exactPeriod(options, this.#clock)
+    const request = { ...checked, match, to, period, limit, signal: options.signal }
     return new WebReader<EventOf<Shape>>(
       () => new (follow ? LiveEvents : EventPages)(this.#requests, request),
       options.signal,
@@ -258,15 +270,24 @@ export class WebClient implements BasicLogApi {
   ): Promise<LogEvent | undefined> {
     this.#assertOpen()
     const seek = checkSeek(topics, position, options, this.#clock)
+    const { from, start, nearest, comparesTimes, consistency } = seek
+    const find = async (path: string, query: Query): Promise<LogEvent | undefined> => {
+      const request = { path, query: { ...query, nearest, consistency } }
+      const { event } = await this.#call<{ event: EventJson | null }>(request)
+      return event === null ? undefined : eventOfJson(event)
+    }
     const topic = plainTopicOf(topics, seek, options)
-    // A server gets only an id, and cannot tell that it stands for a time.
-    if (topic === undefined || seek.comparesTimes) return seekByReads(this, topics, seek, options)
-    const { from, nearest, consistency } = seek
-    const { event } = await this.#call<{ event: EventJson | null }>({
-      path: `/topics/${pathPart(topic)}/seek`,
-      query: { at: positionText(from), nearest, consistency },
-    })
-    return event === null ? undefined : eventOfJson(event)
+    const path = topic === undefined ? '/seek' : `/topics/${pathPart(topic)}/seek`
+    if (!isTimePosition(position)) {
+      if (topic === undefined) return seekByReads(this, topics, seek, options)
+      return find(path, { at: positionText(from) })
+    }
+    const query = {
+      ...(topic === undefined && topicsQuery(checkReadTopics(topics))),
+      at: textOfTime(start as bigint, comparesTimes),
+      match: matchText(checkQuery(options.match)),
+    }
+    return this.#requests.byTime((byTime) => find(path, { ...query, byTime }))
   }
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
@@ -324,7 +345,9 @@ export class WebClient implements BasicLogApi {
       ...topicsQuery(checkSelector(topics)),
       ...Object.fromEntries(Object.entries(times).map(([name, id]) => [name, idText(id)])),
     }
-    const { buckets } = await this.#call<{ buckets: BucketJson[] }>({ path: '/histogram', query })
+    const { buckets } = await this.#requests.byTime((byTime) =>
+      this.#call<{ buckets: BucketJson[] }>({ path: '/histogram', query: { ...query, byTime } }),
+    )
     return buckets.map(bucketOfJson)
   }
 
@@ -352,10 +375,13 @@ export class WebClient implements BasicLogApi {
     const path = `${pathOf(topic)}/trim`
     const now = isAgeText(options?.before) ? await removalNow(this, this.#clock.now()) : undefined
     const exact = exactTrim(options, this.#clock, now)
-    const before = positionText(checkTrim(topic, exact))
-    const { count, throughSequence, heldBy } = await this.#holds.after(() =>
-      this.#post<TrimResult>(path, { before }),
-    )
+    const first = checkTrim(topic, exact)
+    const trim = (before: string, byTime?: true): Promise<TrimResult> =>
+      this.#holds.after(() => this.#post<TrimResult>(path, { before, byTime }))
+    const { count, throughSequence, heldBy } = await (first.type === 'id' &&
+    isTimePosition(options.before)
+      ? this.#requests.byTime((byTime) => trim(textOfTime(first.id), byTime))
+      : trim(positionText(first)))
     return { count, throughSequence, heldBy }
   }
 

@@ -114,15 +114,15 @@ export function cloudEventOf(event: LogEvent): CloudEvent {
 }
 
 /**
- * Returns the CloudEvent that is the payload, if it is one. Events without attributes may be such
+ * Returns the CloudEvent that is the payload, if it is one. Events without type, tags and metadata may be such
  * payloads, too.
  */
 function wholeCloudEvent(
-  { attributes, payload }: LogEvent,
+  { type, tags, attributes, payload }: LogEvent,
   metadata: Attributes,
 ): CloudEvent | undefined {
   const isMarked = metadata.get('datacontenttype') === cloudEventType
-  if (attributes !== undefined && !isMarked) return undefined
+  if ((type ?? tags[0] ?? attributes?.metadataJson) !== undefined && !isMarked) return undefined
   const text = textOf(payload)
   if (text === undefined || !text.includes('"specversion"') || !isJson(text)) return undefined
   try {

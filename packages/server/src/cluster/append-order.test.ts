@@ -26,7 +26,8 @@ function member() {
     clock.advance(ms)
     await setImmediate()
   }
-  return { log: new ForwardingLog(options, forwarder), state, pass }
+  const leaders = { clock, refusalOfTimes: () => undefined }
+  return { log: new ForwardingLog(options, forwarder, leaders), state, pass }
 }
 
 test('appends that wait for a leader keep the order of their calls', async () => {

@@ -8,6 +8,7 @@ import {
   type ForwardTarget,
   Forwarder,
   MemberRefusals,
+  featureRefusal,
   isRoomElsewhere,
   whyNotWritable,
 } from '@goethe/cluster/serving'
@@ -108,7 +109,13 @@ export class ClusteredStore implements LogStore {
       retryDelayMs,
     })
     this.forwarded = forwarder.results
-    this.forwardingLog = options.forward ? new ForwardingLog(logOptions, forwarder) : undefined
+    const refusalOfTimes = (leader: string): GoetheError | undefined => {
+      const report = this.#member?.status.members.get(leader)?.report
+      return report && featureRefusal([{ member: leader, suspected: false, report }], 'times')
+    }
+    this.forwardingLog = options.forward
+      ? new ForwardingLog(logOptions, forwarder, { clock, refusalOfTimes })
+      : undefined
     this.#requests = new ForwardedRequests({
       log: this.log,
       erasure,

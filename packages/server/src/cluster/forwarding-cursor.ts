@@ -4,6 +4,7 @@ import {
   type CheckedCursor,
   type CursorTransport,
   type CursorWrites,
+  type AnyRange,
   type RangeSource,
   Reader,
   literally,
@@ -42,7 +43,7 @@ export function forwardingCursor(
     missedTo: () => own().missedTo(),
     startsAnew: async () => (await own().startsAnew?.()) === true,
     read(begin, { limit, follow, signal, to }) {
-      const open = async (): Promise<RangeSource> => {
+      const open = async (): Promise<RangeSource<AnyRange>> => {
         const { id } = await begin()
         const blocks = read(literally(topicsOfCursor(topic)), {
           from: { after: id },

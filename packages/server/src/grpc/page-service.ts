@@ -4,14 +4,15 @@ import type { ServerDuplexStream } from '@grpc/grpc-js'
 import {
   type ReadPage,
   type messages,
+  isPeriodRequest,
   notEmpty,
-  positionFromMessage,
   readTopicsFromMessage,
 } from '@goethe/protocol'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
-import { bytesIn, eventsIn, readOptions } from './read-service.js'
+import { asBlocks } from './read-blocks.js'
+import { bytesIn, eventsIn, highestIdIn, readOptions } from './read-service.js'
 import { sentRanges } from './sent-ranges.js'
 import { shortCalls } from './short-calls.js'
 import { continuityOf } from '../store/read-continuity.js'
@@ -98,7 +99,7 @@ async function readPage(
   const read = notEmpty(request.read, 'The read')
   context.admission.request(identity)
   const topics = notEmpty(readTopicsFromMessage(read.topics), 'Which topics to read')
-  const options = readOptions(read, positionFromMessage(read.from), signal)
+  const options = readOptions(read, signal)
   const reader = log.read(topics, { ...options, follow: false })
   const ranges: BlockRange[] = []
   // Only the events of one topic, in their order, have the shorter form.
@@ -106,7 +107,7 @@ async function readPage(
   let bytes = 0
   let more = false
   for await (const some of reader.blocks()) {
-    for (const range of some) ranges.push(...sentRanges(range, read))
+    for (const range of asBlocks(some, read.reverse)) ranges.push(...sentRanges(range, read))
     bytes = bytesIn(ranges)
     more = bytes >= pageBytes
     if (more) break
@@ -116,13 +117,16 @@ async function readPage(
   // A decision trusts a complete page, but checks what it gets from Read.
   if (reader.hasTornBlocks) return { number, read: nothingRead, more: true }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
+  const byTime = isPeriodRequest(read)
   if (more || !mayLoad || ranges.length < 2) {
     // Nothing continues or commits a complete load, so it needs no point.
-    const last = more || !request.load ? ranges.at(-1) : undefined
-    const point = last && continuity && (await continuity.pointOf(last.lastId))
-    return { number, read: { ranges, beganAfter: undefined, point }, more }
+    const needsPoint = ranges.length > 0 && (more || !request.load)
+    const point =
+      needsPoint && continuity ? await continuity.pointOf(highestIdIn(ranges)) : undefined
+    return { number, read: { ranges, beganAfter: undefined, point }, more, byTime }
   }
-  return { number, read: nothingRead, more, loaded: ranges.flatMap((range) => range.events()) }
+  const loaded = ranges.flatMap((range) => range.events())
+  return { number, read: nothingRead, more, loaded, byTime }
 }
 
 /** Sends pages as they get ready. One message holds all that are. */

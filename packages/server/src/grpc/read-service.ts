@@ -1,21 +1,23 @@
 /** Read streams the stored blocks of a range, and ReadEvents its single events. */
 import type { Metadata, ServerDuplexStream } from '@grpc/grpc-js'
-import { GoetheError, type Position, type ReadOptions } from '@goethe/core'
+import { GoetheError, type ReadOptions } from '@goethe/core'
 import type { BlockRange } from '@goethe/core/internal'
 import {
   type ReadMessage,
+  boundsFromMessage,
   consistencyFromMessage,
   endingReadsHeader,
   eventToMessage,
+  isPeriodRequest,
   messages,
   notEmpty,
-  positionFromMessage,
   queryFromMessage,
   readTopicsFromMessage,
 } from '@goethe/protocol'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { startHeartbeats } from './heartbeats.js'
 import { incoming } from './incoming.js'
+import { asBlocks } from './read-blocks.js'
 import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
 import { type Continuity, continuityOf } from '../store/read-continuity.js'
@@ -96,8 +98,8 @@ async function answerRead(
   const { log, context, signal } = call
   const topics = notEmpty(readTopicsFromMessage(request.topics), 'Which topics to read')
   const { follow, point } = request
-  const from = positionFromMessage(request.from)
-  const options = readOptions(request, from, signal)
+  const options = readOptions(request, signal)
+  const { from } = options
   let reader = log.read(topics, options)
   // Only the start of a read needs this. Later, a read that follows does not fail for lack of it.
   if (consistencyFromMessage(request.consistency) === 'linearizable') await log.confirm()
@@ -141,12 +143,15 @@ const sendBlocks: Send = async ({ context, signal }, stream, open) => {
   const heartbeats = request.follow ? startHeartbeats(stream, headers, heartbeat) : undefined
   try {
     stream.sendMetadata(headers)
-    if (beganAfter !== undefined) await write(stream, { ranges: [], beganAfter }, signal)
+    const byTime = isPeriodRequest(request)
+    if (beganAfter !== undefined || byTime)
+      await write(stream, { ranges: [], beganAfter, byTime }, signal)
     for await (const ranges of reader.blocks()) {
-      const sent = ranges.flatMap((range) => sentRanges(range, request))
+      const blocks = asBlocks(ranges, request.reverse)
+      const sent = blocks.flatMap((range) => sentRanges(range, request))
       for (const part of messagesOf(sent)) {
         context.metrics.read('grpc', eventsIn(part), bytesIn(part))
-        const reached = continuity && (await continuity.pointOf(part.at(-1)!.lastId))
+        const reached = continuity && (await continuity.pointOf(highestIdIn(part)))
         heartbeats?.announce(bytesIn(part))
         await write(stream, { ranges: part, beganAfter: undefined, point: reached }, signal)
       }
@@ -168,19 +173,15 @@ function tailOf(
   }
 }
 
-export function readOptions(
-  { match, to, reverse, limit, follow }: messages.ReadRequest,
-  from: Position | undefined,
-  signal: AbortSignal,
-): ReadOptions {
+export function readOptions(request: messages.ReadRequest, signal: AbortSignal): ReadOptions {
+  const { match, reverse, limit, follow } = request
   return {
     match: queryFromMessage(match),
-    from,
-    to,
     reverse,
     follow,
     signal,
     limit: limit === undefined ? undefined : Number(limit),
+    ...boundsFromMessage(request),
   }
 }
 
@@ -207,4 +208,9 @@ export function eventsIn(ranges: readonly BlockRange[]): number {
 
 export function bytesIn(ranges: readonly BlockRange[]): number {
   return ranges.reduce((sum, { block }) => sum + block.bytes.length, 0)
+}
+
+/** In a period, it need not be the last one. */
+export function highestIdIn(ranges: readonly BlockRange[]): bigint {
+  return ranges.reduce((highest, { lastId }) => (lastId > highest ? lastId : highest), 0n)
 }

@@ -1,5 +1,5 @@
 /** The blocks of a read in the form in which its client gets them. */
-import { Block, BlockRange, encodeEvents, partsOf, withoutKeys } from '@goethe/core/internal'
+import { Block, BlockRange, encodeEvents, partsOf, withoutHiddenTags } from '@goethe/core/internal'
 import type { messages } from '@goethe/protocol'
 
 /** What a client knows of blocks, and the order of its read. */
@@ -15,7 +15,7 @@ export function sentRanges(range: BlockRange, receiver: Receiver): BlockRange[] 
   const { keyTags, reverse } = receiver
   const blocks = blocksOf(range, receiver)
   return (reverse ? blocks.reverse() : blocks).map(
-    (block) => new BlockRange(keyTags ? block : withoutKeys(block), 0, block.count),
+    (block) => new BlockRange(keyTags ? block : withoutHiddenTags(block), 0, block.count),
   )
 }
 

@@ -106,6 +106,7 @@ export async function status({ log, context, identity }: Call): Promise<messages
     eventBytesMax: BigInt(context.config.eventBytesMax),
     messageBytesMax: BigInt(context.config.limits.messageBytesMax),
     pendingErasures: BigInt(pendingErasures),
+    keepsTimes: true,
     ...(bucket && { bucket: bucketToMessage(bucket) }),
     ...(context.database && { postgres: context.database.statusFor(identity) }),
   })

@@ -5,11 +5,9 @@ import {
   type IdempotencyOptions,
   type UnscheduleEntry,
 } from '@goethe/core'
-import { movedTimeWarning } from '@goethe/core/internal'
 import type { FastifyInstance } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { noteError } from './answer-errors.js'
-import { warnCaller, warningsProperty } from './answer-warning.js'
 import { type EntryConditions, conditionsOfEntry } from './append-conditions.js'
 import { appendAllBody, conditionNames, receiptSchema } from './append-schemas.js'
 import { appendSeries, seriesMax } from './append-series.js'
@@ -54,7 +52,7 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         summary: 'Append to several topics, all or nothing',
         tags: ['events'],
         body: appendAllBody,
-        response: answers(object({ ...receiptsProperty, ...warningsProperty })),
+        response: answers(object(receiptsProperty)),
       },
       config,
     },
@@ -65,8 +63,7 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         fingerprint: request.body.fingerprint,
         signal: request.call.gone,
       })
-      const warned = warnCaller(reply, movedTimeWarning(entries, receipts))
-      return sendJson(reply, JSON.stringify({ receipts: receipts.map(receiptJson), ...warned }))
+      return sendJson(reply, JSON.stringify({ receipts: receipts.map(receiptJson) }))
     },
   )
   app.post<{ Body: { appends: AppendJson[] } }>(
@@ -106,18 +103,12 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
       )
       if (needsHeader && request.headers['idempotency-key'] !== undefined) throw keyInHeader()
       const outcomes = await appendSeries(logOf(request), appends, context.clock)
-      const warnings: (string | undefined)[] = []
-      const results = outcomes.map((outcome, at) => {
+      const results = outcomes.map((outcome) => {
         if (outcome.status === 'rejected')
           return `{"error":${noteError(context, request, outcome.reason).body}}`
-        // The warnings of one append are enough, because a header has little room.
-        if (!warnings.some(Boolean))
-          warnings.push(movedTimeWarning(appends[at]!.entries, outcome.value))
         return JSON.stringify({ receipts: outcome.value.map(receiptJson) })
       })
-      const warned = warnCaller(reply, ...warnings).warnings
-      const rest = warned === undefined ? '' : `,"warnings":${JSON.stringify(warned)}`
-      return sendJson(reply, `{"results":[${results.join(',')}]${rest}}`)
+      return sendJson(reply, `{"results":[${results.join(',')}]}`)
     },
   )
 }

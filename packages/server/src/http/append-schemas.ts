@@ -1,6 +1,5 @@
 /** The JSON Schemas of `append-routes.ts`. */
 import { count, eventAttributes, idSchema, object, queryItem, repeated, time } from './schemas.js'
-import { warningsProperty } from './answer-warning.js'
 
 const conditionProperties = {
   expect: {
@@ -11,7 +10,7 @@ const conditionProperties = {
   },
   producerId: { type: 'string', description: 'Makes a retry safe, with producerSequence' },
   producerSequence: { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER },
-  time: { ...time, description: `For imports: the first event's time. ${time.description}` },
+  time: { ...time, description: `When the events happened. ${time.description}` },
 }
 
 export const appendQuery = object({
@@ -153,5 +152,4 @@ export const receiptSchema = object({
   count,
   durability: { type: 'string', enum: ['memory', 'os', 'fsync'] },
   repeated: { type: 'boolean' },
-  ...warningsProperty,
 })

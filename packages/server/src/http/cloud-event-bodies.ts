@@ -28,6 +28,13 @@ import { checkedEvent } from './event-input.js'
 
 const encoder = new TextEncoder()
 
+const batchType = 'application/cloudevents-batch+json'
+
+export function hasCloudEvents(headers: IncomingHttpHeaders, onlyData: boolean): boolean {
+  const { type } = contentTypeOf({ headers })
+  return type === batchType || type === cloudEventType || onlyData || 'ce-specversion' in headers
+}
+
 /** Returns undefined if the request has no CloudEvents. Throws GOETHE_INVALID_ARGUMENT. */
 export function cloudEventsOfBody(
   body: Uint8Array,
@@ -35,15 +42,15 @@ export function cloudEventsOfBody(
   spend: Spend,
   onlyData: boolean,
 ): NewEvent | NewEvent[] | undefined {
+  if (!hasCloudEvents(headers, onlyData)) return undefined
   const { type, charset } = contentTypeOf({ headers })
-  if (type === 'application/cloudevents-batch+json') {
+  if (type === batchType) {
     return eventsOfBatch(textOfBody(body, 'The body', charset), spend, onlyData)
   }
   if (type === cloudEventType) {
     const json = utf8OfBody(body, charset)
     return withRemedy(() => eventOfJson(json, 'The body', onlyData))
   }
-  if (!onlyData && headers['ce-specversion'] === undefined) return undefined
   const data = isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
   return withRemedy(() => {
     const attributes = attributesOfHeaders(headers, 'The request', onlyData)

@@ -3,9 +3,10 @@
  * the text, so a slow reader costs only the memory for what is in flight to it.
  */
 import { type Clock, type LogEvent, isGoetheError } from '@goethe/core'
+import { carriedMs, textOfPeriodEvent } from '@goethe/core/internal'
 import { type PayloadFormat, eventJson } from './event-json.js'
 import { problemOf } from './problem.js'
-import type { Continuity } from '../store/read-continuity.js'
+import { type Continuity, highestIdOf } from '../store/read-continuity.js'
 import { stoppingError } from './stopping.js'
 
 interface FeedOptions {
@@ -18,6 +19,8 @@ interface FeedOptions {
   beginsAfter?: bigint | undefined
   /** The id that the feed sends if it is complete without any event. */
   closingId?: bigint | undefined
+  /** True for a period in time order. A browser then needs the time of an event out of order to continue behind it. */
+  isInTimeOrder?: boolean | undefined
   /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
   continuity?: Continuity | undefined
   /** Fires when the server stops. The feed then says so and ends. */
@@ -46,7 +49,7 @@ export async function* eventFeed(
   batches: AsyncIterableIterator<LogEvent[]>,
   options: FeedOptions,
 ): AsyncGenerator<string> {
-  const { format, payload, continuity, stopping, onRead, onError } = options
+  const { format, continuity, stopping, onRead, onError } = options
   const text = format === 'sse' ? sseText : lineText
   const follows = options.heartbeatMs !== undefined
   let { closingId } = options
@@ -61,10 +64,10 @@ export async function* eventFeed(
       }
       closingId = undefined
       onRead(events)
-      const point = continuity && (await continuity.pointOf(events.at(-1)!.id))
+      const point = continuity && (await continuity.pointOf(highestIdOf(events)))
       let chunk = point !== undefined && format === 'sse' ? `point: ${point}\n\n` : ''
       for (const event of events) {
-        chunk += text(event, payload)
+        chunk += text(event, options)
         if (chunk.length < chunkLength) continue
         yield chunk
         chunk = ''
@@ -141,10 +144,11 @@ function headText({ beginsAfter, heartbeatMs }: FeedOptions): string {
   return `retry: ${retryMs}\n${heartbeat}${id}\n`
 }
 
-function sseText(event: LogEvent, payload: PayloadFormat): string {
-  return `id: ${event.id}\ndata: ${eventJson(event, payload)}\n\n`
+function sseText(event: LogEvent, { payload, isInTimeOrder }: FeedOptions): string {
+  const needsTime = isInTimeOrder === true && carriedMs(event.attributes) !== undefined
+  return `id: ${needsTime ? textOfPeriodEvent(event) : event.id}\ndata: ${eventJson(event, payload)}\n\n`
 }
 
-function lineText(event: LogEvent, payload: PayloadFormat): string {
+function lineText(event: LogEvent, { payload }: FeedOptions): string {
   return `${eventJson(event, payload)}\n`
 }

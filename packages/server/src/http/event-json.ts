@@ -2,7 +2,7 @@
  * Events and receipts as JSON. Ids are text, because a JSON number would lose their last digits.
  */
 import type { LogEvent, Receipt } from '@goethe/core'
-import type { EventAttributes } from '@goethe/core/internal'
+import { type EventAttributes, carriedMs } from '@goethe/core/internal'
 import { base64Of, isJson, onOneLine, textOf } from '@goethe/protocol/text'
 
 /**
@@ -18,7 +18,8 @@ export type PayloadFormat = 'text' | 'json' | 'base64'
  */
 export function eventJson(event: LogEvent, format: PayloadFormat): string {
   const { topic, id, sequence } = event
-  const head = `"topic":${JSON.stringify(topic)},"id":"${id}","sequence":${sequence},"time":"${timeText(id)}"`
+  const ms = carriedMs(event.attributes) ?? Number(id / 1_000_000n)
+  const head = `"topic":${JSON.stringify(topic)},"id":"${id}","sequence":${sequence},"time":"${timeText(ms)}"`
   return `{${head},${contentFields(event, format)}}`
 }
 
@@ -33,8 +34,7 @@ export function contentFields(
 /** Successive events often have the same second, and `toISOString` is the slowest part of an event. */
 let last = { second: -1, text: '' }
 
-function timeText(id: bigint): string {
-  const ms = Number(id / 1_000_000n)
+function timeText(ms: number): string {
   const second = ms - (ms % 1000)
   if (second !== last.second) last = { second, text: new Date(second).toISOString().slice(0, -4) }
   return `${last.text}${String(ms - second).padStart(3, '0')}Z`

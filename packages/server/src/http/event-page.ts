@@ -1,7 +1,13 @@
 /** Sends events as one page, which most clients load as a whole. */
 import { Readable } from 'node:stream'
-import { type LogEvent, type ReadOptions, type ReadTopics, isGoetheError } from '@goethe/core'
-import { isBefore } from '@goethe/core/internal'
+import { type LogEvent, type ReadTopics, isGoetheError } from '@goethe/core'
+import {
+  type OrderedReadOptions,
+  isBefore,
+  isPeriod,
+  logOrderKey,
+  textOfPeriodEvent,
+} from '@goethe/core/internal'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import type { Continuity } from '../store/read-continuity.js'
@@ -17,7 +23,7 @@ const pageBytesMax = 8 * 1024 * 1024
 
 interface Page {
   readonly topics: ReadTopics
-  readonly options: ReadOptions
+  readonly options: OrderedReadOptions
   readonly continuity: Continuity | undefined
   readonly format: PageFormat
 }
@@ -66,6 +72,7 @@ async function* pageText(
   let count = 0
   let bytes = 0
   let last: LogEvent | undefined
+  let highestId = 0n
   let hasMore = false
   try {
     for await (const event of events) {
@@ -76,6 +83,7 @@ async function* pageText(
       count++
       bytes += event.payload.length
       last = event
+      if (continuity !== undefined && event.id > highestId) highestId = event.id
       if (text.length < chunkLength) continue
       yield text
       text = ''
@@ -86,12 +94,18 @@ async function* pageText(
     hasMore = true
   }
   context.metrics.read('http', count, bytes)
-  const point = last && continuity && (await continuity.pointOf(last.id))
+  const point = last && continuity && (await continuity.pointOf(highestId))
   return text + format.end(hasMore ? last && nextOf(last, options) : undefined, point)
 }
 
 /** Returns the position at which the next page begins. */
-function nextOf({ id }: LogEvent, { from, reverse }: ReadOptions): string {
+function nextOf(last: LogEvent, options: OrderedReadOptions): string {
+  const { id } = last
+  const { from, reverse } = options
+  if (isPeriod(options)) {
+    const word = reverse === true || 'before' in Object(from) ? 'before' : 'after'
+    return `${word}:${textOfPeriodEvent(last, options[logOrderKey])}`
+  }
   if (isBefore(from)) return `before:${digitsOf(id)}`
   return reverse === true ? digitsOf(id - 1n) : `after:${digitsOf(id)}`
 }

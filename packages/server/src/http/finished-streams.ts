@@ -5,6 +5,12 @@
  * Only a period or a read backwards can be complete. After `limit` or `follow=false` alone, a later request may get more.
  */
 import type { ReadOptions, ReadTopics } from '@goethe/core'
+import {
+  type OrderedReadOptions,
+  type ReadRange,
+  isPeriod,
+  logOrderKey,
+} from '@goethe/core/internal'
 import type { ServedLog } from '../store/served-log.js'
 
 /** A read that does not follow takes a period for complete once its end is this old. */
@@ -15,8 +21,9 @@ export async function isFinished(
   log: ServedLog,
   topics: ReadTopics,
   options: ReadOptions,
+  { from, to }: ReadRange,
 ): Promise<boolean> {
-  const { from, to, reverse } = options
+  const { reverse } = options
   if (reverse !== true) {
     if (typeof to !== 'bigint') return false
     const seenId = typeof from === 'bigint' ? from - 1n : (from as { after: bigint }).after
@@ -32,11 +39,18 @@ export async function isFinished(
  * in a log without later events.
  */
 export function closingId(
-  { to, reverse, follow, limit }: ReadOptions,
+  log: ServedLog,
+  options: OrderedReadOptions,
+  { to }: ReadRange,
   now: bigint,
 ): bigint | undefined {
+  const { from, reverse, follow, limit } = options
   if (reverse === true) return 0n
   if (typeof to !== 'bigint' || limit === 0) return undefined
   if (follow !== true && to > now - settledNs) return undefined
-  return to > 0n ? to - 1n : 0n
+  const lastOfRead = to > 0n ? to - 1n : 0n
+  if (from === undefined || !isPeriod(options) || !options[logOrderKey]) return lastOfRead
+  // Events of the period may have later ids, and the browser must not return to those before its start.
+  const { lastId } = log.status()
+  return lastId > lastOfRead ? lastId : lastOfRead
 }

@@ -63,13 +63,6 @@ test('an event without its list is refused, unless the caller means the whole bo
     expect(await append(payload)).toBe(200)
 })
 
-test('an append whose time has moved warns, whatever the name of its topic', async () => {
-  const append = (time: string) =>
-    server.send('POST', `/v1/topics/%E6%9B%B8/events?time=${time}`, {})
-  expect((await append('2024-05-01')).json['warnings']).toBeUndefined()
-  expect((await append('2019-05-01')).json['warnings']).toEqual(warned('TIME_MOVED'))
-})
-
 test('a consumer from a future time takes nothing, and a move there warns', async () => {
   const take = async () =>
     (await server.send('POST', `${orders}/consumers/billing/take?from=2100-01-01&waitMs=1000`, {}))

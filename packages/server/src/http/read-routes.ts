@@ -1,15 +1,13 @@
 /** Reads events as JSON pages, JSON lines or server-sent events. */
 import { Readable } from 'node:stream'
 import {
-  type Consistency,
   GoetheError,
   type LogEvent,
   type ReadOptions,
   type ReadTopics,
-  type TimeInput,
   type TopicSelector,
 } from '@goethe/core'
-import { type ReadRange, abortedError, rangeOf } from '@goethe/core/internal'
+import { abortedError, isPeriod, logOrderKey } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { continuityOf } from '../store/read-continuity.js'
 import type { ServedLog } from '../store/served-log.js'
@@ -21,28 +19,16 @@ import { eventFeed, oneAhead } from './event-feed.js'
 import type { PayloadFormat } from './event-json.js'
 import { sendPage } from './event-page.js'
 import { checkLowStart } from './low-start.js'
-import { matchOf } from './match.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
-import { parseEventId, parseStart, parseTime, withTimeAsText } from './position.js'
+import { type ReadParameters, exactRead, hasMovingStart } from './read-options.js'
 import { object, topicParams } from './schemas.js'
 import { readAnswers, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
 import { type Warnings, warnCaller } from './answer-warning.js'
 import { closingId, isFinished } from './finished-streams.js'
 
-interface ReadQuery {
-  match?: string
-  type?: string[]
-  tag?: string[]
-  from?: string
-  to?: string
-  since?: string
-  until?: string
-  limit?: number
-  reverse?: boolean
-  follow?: boolean
+interface ReadQuery extends ReadParameters {
   point?: string
   payload: PayloadFormat
-  consistency: Consistency
   topic?: string[]
   prefix?: string
 }
@@ -123,10 +109,11 @@ async function read(
 ): Promise<FastifyReply> {
   const { query } = request
   const format = formatOf(request)
-  const given = readOptions(request, context.clock.now(), format)
+  const lastEventId = request.headers['last-event-id'] as string | undefined
+  const stream = format === 'sse' ? { lastEventId } : undefined
   let warned: Warnings = {}
   const onWarning = (text: string): void => void (warned = warnCaller(reply, text))
-  const options = exactOptions(given, rangeOf(given, context.clock, { scope: request, onWarning }))
+  const { options, range } = exactRead(query, stream, context.clock, { scope: request, onWarning })
   const log = logOf(request)
   const continuity = continuityOf(log, context, {
     topics,
@@ -138,8 +125,11 @@ async function read(
     const page = format === 'json' ? jsonPage(query.payload, warned) : cloudEventsPage
     return sendPage(context, request, reply, { topics, options, continuity, format: page })
   }
-  const isRepeated = format === 'sse' && Boolean(request.headers['last-event-id'])
-  if (isRepeated && (await isFinished(log, topics, { ...options, signal: request.call.gone })))
+  const isRepeated = Boolean(stream?.lastEventId)
+  if (
+    isRepeated &&
+    (await isFinished(log, topics, { ...options, signal: request.call.gone }, range))
+  )
     return reply.code(204).header('cache-control', 'no-store').send()
   const ending = new AbortController()
   const signal = endOf(request, context, ending)
@@ -148,12 +138,13 @@ async function read(
   // Must come before the first bytes, because the status of the response is sent with them.
   if (consistency === 'linearizable') await log.confirm()
   // Other servers on a database move the end without this one's knowledge.
-  else if (context.database !== undefined && options.from === 'end') await log.confirm()
-  await checkLowStart(log, topics, options.from)
+  else if (context.database !== undefined && needsEnd(options, format)) await log.confirm()
+  await checkLowStart(log, topics, range.from)
   // The framework would read the whole feed, only to discard it.
   if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
-  const beginsAfter = options.follow === true ? idBefore(options.from, log) : undefined
-  if (beginsAfter !== undefined) {
+  const start = hasMovingStart(query) ? range.from : options.from
+  const beginsAfter = options.follow === true ? idBefore(start, log) : undefined
+  if (beginsAfter !== undefined && start === 'end') {
     reader = log.read(topics, { ...rest, from: { after: beginsAfter }, signal })
   }
   const { call } = request
@@ -167,7 +158,8 @@ async function read(
   const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,
-    closingId: format === 'sse' ? closingId(options, context.clock.now()) : undefined,
+    closingId: format === 'sse' ? closingId(log, options, range, context.clock.now()) : undefined,
+    isInTimeOrder: isPeriod(options) && options[logOrderKey] !== true,
     continuity,
     payload: query.payload,
     clock: context.clock,
@@ -181,6 +173,11 @@ async function read(
     },
   })
   return sendFeed(reply, format, Readable.from(feed, oneAhead))
+}
+
+/** Whether the response depends on the last id of the log, as its start or as its `closingId`. */
+function needsEnd({ from, until }: ReadOptions, format: ReadFormat): boolean {
+  return from === 'end' || (format === 'sse' && from !== undefined && until !== undefined)
 }
 
 function sendFeed(reply: FastifyReply, format: 'sse' | 'ndjson', feed: Readable): FastifyReply {
@@ -219,51 +216,6 @@ function formatOf(request: FastifyRequest<{ Querystring: ReadQuery }>): ReadForm
 
 export function accepts({ headers }: Pick<FastifyRequest, 'headers'>, mediaType: string): boolean {
   return headers.accept?.includes(mediaType) === true
-}
-
-function readOptions(
-  { query, headers }: FastifyRequest<{ Querystring: ReadQuery }>,
-  now: bigint,
-  format: ReadFormat,
-): ReadOptions {
-  const seen = format === 'sse' ? headers['last-event-id'] : undefined
-  // An empty value means that the client has not received any event.
-  const lastId =
-    typeof seen === 'string' && seen !== '' ? parseEventId('last-event-id', seen) : undefined
-  const from =
-    lastId !== undefined || query.from === undefined ? undefined : parseStart(query.from, now)
-  const reverse = query.reverse ?? query.from?.startsWith('before:')
-  const timeOf = (name: 'to' | 'since' | 'until'): TimeInput | undefined => {
-    const text = query[name]
-    return text === undefined ? undefined : withTimeAsText(text, parseTime(name, text, now))
-  }
-  return {
-    match: matchOf(query),
-    from,
-    to: timeOf('to'),
-    // A time ago moves on, and a stream that continues must not skip events because of that.
-    since:
-      lastId !== undefined && !reverse && /^(-|now)/.test(query.since ?? '')
-        ? undefined
-        : timeOf('since'),
-    until: timeOf('until'),
-    limit: query.limit,
-    reverse,
-    consistency: query.consistency,
-    follow: query.follow ?? (format === 'sse' && reverse !== true),
-    ...(lastId !== undefined && restAfter(lastId, reverse)),
-  }
-}
-
-/** Keeps `reverse` as the caller has set it, so that the log can refuse a contradiction. */
-function exactOptions(given: ReadOptions, range: ReadRange): ReadOptions {
-  return { ...given, ...range, reverse: given.reverse }
-}
-
-/** Continues a stream after the last event that its client has received. */
-function restAfter(id: bigint, reverse: boolean | undefined): ReadOptions {
-  if (reverse !== true) return { from: { after: id } }
-  return id > 0n ? { from: id - 1n } : { limit: 0 }
 }
 
 export function countRead({ metrics }: ServerContext, events: readonly LogEvent[]): void {

@@ -1,6 +1,7 @@
 /** The JSON Schemas of `read-routes.ts`. */
 import {
   answers,
+  byTimeProperty,
   consistencyProperties,
   eventSchema,
   matchProperty,
@@ -21,15 +22,18 @@ const queryProperties = {
 
 export const readProperties = {
   ...queryProperties,
-  from: { ...position, description: `${position.description}. before:<id> reads backwards` },
+  from: {
+    ...position,
+    description: `${position.description}. before:<id> reads backwards. In a period, after:<id>@<time> and before:<id>@<time> also continue behind a removed event`,
+  },
   to: { ...time, description: `The read ends before it reaches this. ${time.description}` },
   since: {
     ...time,
-    description: `Reads only events at or after this, in either direction. ${time.description}`,
+    description: `Reads only events at or after this time, in time order unless the read follows. ${time.description}`,
   },
   until: {
     ...time,
-    description: `Reads only events before this, in either direction. ${time.description}`,
+    description: `Reads only events before this time, in time order unless the read follows. ${time.description}`,
   },
   limit: { type: 'integer', minimum: 0, description: 'Largest number of events' },
   reverse: { type: 'boolean', description: 'Newest events first' },
@@ -46,6 +50,7 @@ export const readProperties = {
   },
   payload: payloadProperty,
   ...consistencyProperties,
+  ...byTimeProperty,
 }
 
 export const ticketProperty = {
@@ -62,6 +67,7 @@ export const seekProperties = {
     description: 'Answers with the payload as it is, and with all else in headers (ce-type, …)',
   },
   ...consistencyProperties,
+  ...byTimeProperty,
 }
 
 const eventsPage = object(

@@ -60,6 +60,14 @@ export const consistencyProperties = {
   },
 }
 
+export const byTimeProperty = {
+  byTime: {
+    type: 'boolean',
+    description:
+      'Changes nothing here. A server of release 0.13, which takes the id of an event for its time, refuses it',
+  },
+}
+
 /** A query with several items, for which `type` and `tag` have no place. */
 export const matchProperty = {
   type: 'string',

@@ -21,6 +21,11 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
             id: { type: 'string', format: 'uuid' },
             lastId: idSchema,
             writable: { type: 'boolean' },
+            keepsTimes: {
+              type: 'boolean',
+              description:
+                'Missing in release 0.13, which gives an event out of order the time of its id',
+            },
             isInCluster: {
               type: 'boolean',
               description: 'Missing unless the server is a member of a cluster',
@@ -53,7 +58,10 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
       const bucket = visibleBucket(status, context, request.call.identity)
       const postgres = context.database?.statusFor(request.call.identity)
       const isInCluster = context.cluster && true
-      return sendJson(reply, toJson({ ...status, store, bucket, postgres, isInCluster }))
+      return sendJson(
+        reply,
+        toJson({ ...status, store, bucket, postgres, isInCluster, keepsTimes: true }),
+      )
     },
   )
 }

@@ -6,7 +6,13 @@ import type {
   Retention,
   TopicSelector,
 } from '@goethe/core'
-import { isAgeText, listPageDefault, removalNow } from '@goethe/core/internal'
+import {
+  isAgeText,
+  isTimePosition,
+  textOfTime,
+  listPageDefault,
+  removalNow,
+} from '@goethe/core/internal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { deletion, removal, selectingOptions } from './misplaced-options.js'
 import type { ServerContext } from '../server-context.js'
@@ -225,7 +231,8 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     async (request, reply) => {
       const [log, text, ownNow] = [logOf(request), request.body.before, context.clock.now()]
       const now = isAgeText(text) ? await removalNow(log, ownNow) : ownNow
-      const before = parseTrimPosition('before', text, now)
+      const first = parseTrimPosition('before', text, now)
+      const before = typeof first === 'bigint' && isTimePosition(text) ? textOfTime(first) : first
       return sendJson(reply, toJson(await log.trim(request.params.topic, { before })))
     },
   )

@@ -1,5 +1,5 @@
 /** The JSON Schemas of `topic-routes.ts`. */
-import { count, idSchema, object, position, queryItem, time } from './schemas.js'
+import { byTimeProperty, count, idSchema, object, position, queryItem, time } from './schemas.js'
 
 export const topicsQuery = object({
   trimmedAfter: {
@@ -28,6 +28,7 @@ export const histogramQuery = object({
     description: "Buckets that are wider than an hour follow this zone, such as 'Europe/Berlin'",
   },
   interval: { type: 'string', description: "Such as '1h', '1d', 'month' or 'year'" },
+  ...byTimeProperty,
 })
 
 const retentionCount = { type: 'integer', minimum: 1 }
@@ -50,7 +51,7 @@ export const retentionBody = object({
   count: retentionCount,
 })
 
-export const trimBody = object({ before: position }, ['before'])
+export const trimBody = object({ before: position, ...byTimeProperty }, ['before'])
 
 export const deleteBody = object({
   lastId: {

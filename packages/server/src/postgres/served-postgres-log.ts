@@ -1,17 +1,8 @@
-import {
-  type Commit,
-  type GoetheError,
-  type LogStatus,
-  type EventOf,
-  type EventShape,
-  type ReadOptions,
-  type ReadTopics,
-} from '@goethe/core'
+import { type Commit, type GoetheError, type LogStatus } from '@goethe/core'
 import type { PostgresLog, PostgresLogStatus } from '@goethe/postgres'
 import type { LogProgress, ServerAccess } from '@goethe/postgres/served'
 import { ReopenableLog } from '../store/reopenable-log.js'
-import type { BlockReader, ServedLog } from '../store/served-log.js'
-import { withBlocks } from './block-reader.js'
+import type { ServedLog } from '../store/served-log.js'
 
 interface ServedPostgresLogOptions {
   readonly log: PostgresLog
@@ -52,13 +43,6 @@ export class ServedPostgresLog extends ReopenableLog {
     this.#totals.commits++
     this.#totals.appendedEvents += events
     this.#totals.appendedBytes += bytes
-  }
-
-  override read<Shape extends EventShape = never>(
-    topics: ReadTopics,
-    options?: ReadOptions,
-  ): BlockReader<EventOf<Shape>> {
-    return withBlocks(super.read<Shape>(topics, options), options?.reverse === true)
   }
 
   override async confirm(): Promise<void> {

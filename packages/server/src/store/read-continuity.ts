@@ -51,6 +51,8 @@ export class Continuity {
   #point: string | undefined
   /** The log's last id at the last check. */
   #checkedId: bigint | undefined
+  /** The ids of a period need not ascend, and a point must cover all events that were sent. */
+  #highestId = 0n
 
   constructor(log: ServedLog, server: Server, read: ContinuedRead) {
     this.#log = log
@@ -70,10 +72,11 @@ export class Continuity {
     if (lastId >= pointOfText(point)!.lastId) this.#point = undefined
   }
 
-  /** Call it before events are sent, with the last of their ids. */
-  async pointOf(at: bigint): Promise<string> {
+  /** Call it before events are sent, with the highest of their ids. */
+  async pointOf(id: bigint): Promise<string> {
     await this.check()
-    return (await this.#log.history({ at })).point
+    if (id > this.#highestId) this.#highestId = id
+    return (await this.#log.history({ at: this.#highestId })).point
   }
 
   /** Checks a read that waits for events, until the returned function is called. */
@@ -115,6 +118,10 @@ export class Continuity {
     const includes = textOfPoint({ ...point, lastId: passed.id })
     return (await log.history({ includes })).includes !== true
   }
+}
+
+export function highestIdOf(events: readonly { readonly id: bigint }[]): bigint {
+  return events.reduce((highest, { id }) => (id > highest ? id : highest), 0n)
 }
 
 function refusalOf(server: Server): GoetheError {

@@ -1,5 +1,4 @@
 import type {
-  BlockRange,
   ConsumerApi,
   ConsumerOptions,
   CursorApi,
@@ -23,7 +22,7 @@ import type {
   ReadTopics,
   ReplayResult,
 } from '@goethe/core'
-import type { Attendance } from '@goethe/core/internal'
+import type { AnyRange, Attendance } from '@goethe/core/internal'
 
 /**
  * The log as the services use it: the API, and methods that only an embedded log has. The
@@ -55,7 +54,8 @@ export interface ServedLog extends EventLogApi {
 
 /** A reader that can also return the stored blocks unchanged. */
 export interface BlockReader<Event = LogEvent> extends DisposableReader<Event> {
-  blocks(): AsyncIterableIterator<BlockRange[]>
+  /** The ranges of a log in PostgreSQL may have no block. */
+  blocks(): AsyncIterableIterator<AnyRange[]>
   /** See `Reader.hasTornBlocks`. */
   readonly hasTornBlocks?: boolean
 }

@@ -1,11 +1,12 @@
 /** Events as the HTTP API sends them. */
 import { LogEvent } from '@goethe/core'
-import { EventAttributes, bytesOfBase64, bytesOfText } from '@goethe/core/internal'
+import { EventAttributes, bytesOfBase64, bytesOfText, withTime } from '@goethe/core/internal'
 
 export interface EventJson {
   topic: string
   id: string
   sequence: number
+  time?: string
   type?: string
   tags?: string[]
   metadata?: object
@@ -14,15 +15,17 @@ export interface EventJson {
 }
 
 export function eventOfJson(event: EventJson): LogEvent {
-  const { topic, id, sequence, type, tags = [], metadata, payload, payloadBase64 } = event
+  const { topic, sequence, time, type, tags = [], metadata, payload, payloadBase64 } = event
   const hasAttributes = type !== undefined || tags.length > 0 || metadata !== undefined
+  const attributes = hasAttributes
+    ? new EventAttributes(type, tags, metadata && JSON.stringify(metadata))
+    : undefined
+  const id = BigInt(event.id)
   return new LogEvent(
-    BigInt(id),
+    id,
     sequence,
     topic,
     payloadBase64 === undefined ? bytesOfText(payload ?? '') : bytesOfBase64(payloadBase64),
-    hasAttributes
-      ? new EventAttributes(type, tags, metadata && JSON.stringify(metadata))
-      : undefined,
+    withTime(attributes, id, time === undefined ? undefined : Date.parse(time)),
   )
 }

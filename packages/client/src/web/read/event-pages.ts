@@ -37,17 +37,16 @@ export class EventPages implements EventSource {
 
   async next(): Promise<LogEvent[] | undefined> {
     if (this.#left === 0) return undefined
-    const { signal } = this.#request
+    const { signal, period } = this.#request
     // Also after the last page: the program may have closed the log while it handled that.
     this.#requests.throwIfClosedOrAborted(signal)
     if (this.#isOver) return undefined
     const limit = Math.min(this.#left, this.#pageEvents, pageEventsMax)
     this.#pageEvents *= 10
     const query = { ...this.#query, limit }
-    const { events, next, point } = await this.#requests.call<Page>(
-      { path: '/events', query },
-      signal,
-    )
+    const send = (byTime?: true): Promise<Page> =>
+      this.#requests.call<Page>({ path: '/events', query: { ...query, byTime } }, signal)
+    const { events, next, point } = await (period ? this.#requests.byTime(send) : send())
     this.#query = { ...query, from: next, point }
     this.point = point ?? this.point
     this.#left -= events.length

@@ -9,7 +9,7 @@ import type { LiveTurn } from '../live-turns.js'
 import type { Exchange, Requests } from '../requests.js'
 import { type EventJson, eventOfJson } from './event-json.js'
 import type { EventSource } from './event-reader.js'
-import { type ReadRequest, readQuery } from './read-request.js'
+import { type ReadRequest, readQuery, restAfter } from './read-request.js'
 import { BlockParser } from './server-sent-events.js'
 
 /** How long appends wait at most until it is known where the end of the log is. */
@@ -99,7 +99,7 @@ export class LiveEvents implements EventSource {
   }
 
   async #open(deadline: number): Promise<Stream> {
-    const { signal, limit } = this.#request
+    const { signal, limit, period } = this.#request
     const query = {
       ...readQuery(this.#request),
       follow: true,
@@ -109,8 +109,12 @@ export class LiveEvents implements EventSource {
     const turn = await this.#requests.turns.take(() => this.#giveWay(), signal)
     this.#gaveWay = false
     try {
-      const request = { path: '/events', query, accept: 'text/event-stream' }
-      const exchange = await this.#requests.open(request, { deadline, signal })
+      const open = (byTime?: true): Promise<Exchange> =>
+        this.#requests.open(
+          { path: '/events', query: { ...query, byTime }, accept: 'text/event-stream' },
+          { deadline, signal },
+        )
+      const exchange = await (period ? this.#requests.byTime(open) : open())
       exchange.keep()
       this.#stops = false
       const reader = exchange.response.body!.getReader()
@@ -146,7 +150,7 @@ export class LiveEvents implements EventSource {
     const last = events.at(-1)
     if (last !== undefined) {
       const limit = this.#request.limit - events.length
-      this.#request = { ...this.#request, from: { type: 'id', id: last.id + 1n }, limit }
+      this.#request = { ...restAfter(this.#request, last.id), limit }
     }
     return events
   }
@@ -154,9 +158,7 @@ export class LiveEvents implements EventSource {
   /** Notes what a block without an event says. */
   #note(block: ReadonlyMap<string, string>): void {
     const id = block.get('id')
-    if (id !== undefined) {
-      this.#request = { ...this.#request, from: { type: 'id', id: BigInt(id) + 1n } }
-    }
+    if (id !== undefined) this.#request = restAfter(this.#request, BigInt(id))
     this.point = block.get('point') ?? this.point
     this.#heartbeatMs = Number(block.get('heartbeat') ?? this.#heartbeatMs)
     if (block.get('') === 'the server stops') this.#stops = true

@@ -1,56 +1,36 @@
 /**
- * Ids ascend in the whole log. So the log stores an event after its last one, even if the event's own time is earlier.
- * Reads by time then miss that event for good, and the program must learn of it.
+ * Release 0.13 takes the id of an event for its time, and ids ascend in the whole log. So it gives an event that arrives
+ * out of order a later time. This file tells whether that would happen, and warns of ids that are ahead of the clock.
  */
-import type { Receipt } from '../api/append-api.js'
-import { dateOf, nanoseconds, nanosecondsPerMs } from '../clock.js'
-import { movedTimeMsMax } from '../tuning.js'
-import { isFirstCheck, warn, warnOnce, warningText } from '../warnings/warn.js'
+import { nanosecondsPerMs } from '../clock.js'
 import { textOfDuration } from '../text/duration-text.js'
+import { movedTimeMsMax } from '../tuning.js'
+import { warn } from '../warnings/warn.js'
+import type { AppendPart } from './append-part.js'
 
-interface Timed {
-  readonly time?: bigint | Date | undefined
-}
-
-/** Returns the call of an append, and warns if its events do not get their times. It leaves other appends as they are. */
-export function watchTimes<Result extends Receipt | Receipt[]>(
-  log: object,
-  parts: readonly Timed[],
-  call: Promise<Result>,
-): Promise<Result> {
-  if (parts.some(({ time }) => time !== undefined)) {
-    return call.then((result) => {
-      const warning = movedTimeWarning(parts, Array.isArray(result) ? result : [result])
-      if (warning !== undefined && isFirstCheck('GOETHE_TIME_MOVED', log, '')) warnOnce()(warning)
-      return result
-    })
-  }
-  return call
-}
-
-/** Undefined if each part has got about the time that it has asked for. */
-export function movedTimeWarning(
-  parts: readonly Timed[],
-  receipts: readonly Receipt[],
-): string | undefined {
-  for (const [index, { topic, firstId, repeated }] of receipts.entries()) {
-    const given = parts[index]?.time
-    if (given === undefined || repeated) continue
-    const time = typeof given === 'bigint' ? given : nanoseconds(given)
-    if (!isFarFrom(firstId, time)) continue
-    return warningText(
-      'GOETHE_TIME_MOVED',
-      `An event of topic '${topic}' with the time ${dateOf(time).toISOString()} is stored at ` +
-        `${dateOf(firstId).toISOString()}, because the log already has later events. Append the events of all ` +
-        'topics to a new log in the order of their times, or keep the time in their data',
-    )
-  }
-  return undefined
-}
-
-/** Whether an id is so much later than a time that it is worth a warning. */
+/** Whether an id is more than a minute later than a time. */
 export function isFarFrom(id: bigint, time: bigint): boolean {
   return id - time > BigInt(movedTimeMsMax) * nanosecondsPerMs
+}
+
+/**
+ * The first part that release 0.13 would store more than a minute after its time, in a log with this last id. A call
+ * with a producer or a key may repeat one that is stored, so nobody can tell before the write.
+ */
+export function firstMovedPart(
+  parts: readonly AppendPart[],
+  lastId: bigint,
+  now: bigint,
+): AppendPart | undefined {
+  if ((parts[0]!.producer ?? parts[0]!.idempotency) !== undefined) return undefined
+  let latest = lastId
+  for (const part of parts) {
+    const { time, payloads } = part
+    if (payloads.length === 0) continue
+    if (time !== undefined && isFarFrom(latest, time)) return part
+    if ((time ?? now) > latest) latest = time ?? now
+  }
+  return undefined
 }
 
 /** Warns once for each log if its last id is far ahead of its clock. */
@@ -59,9 +39,9 @@ export function warnOfClockBehind(log: object, behindMs: number): void {
   const minutes = Math.round(behindMs / 60_000)
   warn(
     'GOETHE_CLOCK_BEHIND',
-    `The clock is ${textOfDuration(minutes * 60_000)} behind the log's last event. New events get that later time until the clock has ` +
-      'caught up, so reads by time miss them. Correct the clock if it is wrong now. If it was wrong earlier, keep ' +
-      'the time in the data of your events, or append them to a new log',
+    `The clock is ${textOfDuration(minutes * 60_000)} behind the log's last id, so it is wrong now or was ahead ` +
+      "earlier. New events get the clock's time, but later ids until it has caught up. Correct the clock if it is " +
+      "wrong now. Otherwise, read by time with 'since' and 'until', because 'from' and 'to' go by ids",
     { scope: log, subject: '' },
   )
 }

@@ -23,9 +23,10 @@ export function partsOf(range: BlockRange, attributes = true): Block[] {
   return parts
 }
 
-/** The block for programs that would take the tags of idempotency keys for those of the events. */
-export function withoutKeys(block: Block): Block {
-  if (block.attributes?.hasKeys !== true) return block
+/** The block for programs that would take the hidden tags of idempotency keys and times for those of the events. */
+export function withoutHiddenTags(block: Block): Block {
+  const { attributes } = block
+  if (attributes === undefined || !(attributes.hasKeys || attributes.hasTimes)) return block
   const events = mapped(block.events(), (event) => {
     const { id, sequence, topic, payload, type, tags } = event
     const json = event.attributes?.metadataJson

@@ -50,8 +50,7 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
   producer?: Producer | undefined;
 
   /**
-   * For imports: the id of the first event becomes this time, or the id after the last one of the
-   * log if that is higher. UNIX nanoseconds.
+   * When the events happened, in UNIX nanoseconds. Default: the time of their receipt.
    *
    * @generated from field: optional fixed64 time = 5;
    */

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/read.proto.
  */
 export const file_goethe_v1_read: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb2V0aGUvdjEvcmVhZC5wcm90bxIJZ29ldGhlLnYxIl0KCFNlbGVjdG9yEg8KBXRvcGljGAEgASgJSAASEAoGcHJlZml4GAIgASgJSAASJAoEbGlzdBgDIAEoCzIULmdvZXRoZS52MS5Ub3BpY0xpc3RIAEIICgZ0b3BpY3MiGwoJVG9waWNMaXN0Eg4KBnRvcGljcxgBIAMoCSIoCglRdWVyeUl0ZW0SDQoFdHlwZXMYASADKAkSDAoEdGFncxgCIAMoCSJ2CghQb3NpdGlvbhIfCgRlZGdlGAEgASgOMg8uZ29ldGhlLnYxLkVkZ2VIABIMCgJpZBgCIAEoBkgAEhIKCHNlcXVlbmNlGAMgASgESAASDwoFYWZ0ZXIYBCABKAZIABIQCgZjdXJzb3IYBSABKAlIAEIECgJhdCLZAgoLUmVhZFJlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiEKBGZyb20YAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SDwoCdG8YAyABKAZIAIgBARIPCgdyZXZlcnNlGAQgASgIEhIKBWxpbWl0GAUgASgESAGIAQESDgoGZm9sbG93GAYgASgIEisKC2NvbnNpc3RlbmN5GAcgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5EiMKBW1hdGNoGAggAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRISCgphdHRyaWJ1dGVzGAkgASgIEhUKDW1lcmdlZF9ibG9ja3MYCiABKAgSEAoIa2V5X3RhZ3MYCyABKAgSEgoFcG9pbnQYDCABKAlIAogBAUIFCgNfdG9CCAoGX2xpbWl0QggKBl9wb2ludCKlAQoMUmVhZFJlc3BvbnNlEiUKBmJsb2NrcxgBIAMoCzIVLmdvZXRoZS52MS5CbG9ja1JhbmdlEhgKC2JlZ2FuX2FmdGVyGAIgASgGSACIAQESEgoFcG9pbnQYAyABKAlIAYgBARIXCgpuZXh0X2J5dGVzGAQgASgESAKIAQFCDgoMX2JlZ2FuX2FmdGVyQggKBl9wb2ludEINCgtfbmV4dF9ieXRlcyI5ChBSZWFkUGFnZXNSZXF1ZXN0EiUKBXBhZ2VzGAEgAygLMhYuZ29ldGhlLnYxLlBhZ2VSZXF1ZXN0InUKC1BhZ2VSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIkCgRyZWFkGAIgASgLMhYuZ29ldGhlLnYxLlJlYWRSZXF1ZXN0EgwKBGxvYWQYAyABKAgSIgoEY2FsbBgEIAEoCzIULmdvZXRoZS52MS5TaG9ydENhbGwiLAoJU2hvcnRDYWxsEg4KBm1ldGhvZBgBIAEoCRIPCgdyZXF1ZXN0GAIgASgMIjMKEVJlYWRQYWdlc1Jlc3BvbnNlEh4KBXBhZ2VzGAEgAygLMg8uZ29ldGhlLnYxLlBhZ2UiuQEKBFBhZ2USDgoGbnVtYmVyGAEgASgEEiUKBHJlYWQYAiABKAsyFy5nb2V0aGUudjEuUmVhZFJlc3BvbnNlEgwKBG1vcmUYAyABKAgSJwoGbG9hZGVkGAQgASgLMhcuZ29ldGhlLnYxLkxvYWRlZEV2ZW50cxIVCghyZXNwb25zZRgFIAEoDEgAiAEBEh8KBWVycm9yGAYgASgLMhAuZ29ldGhlLnYxLkVycm9yQgsKCV9yZXNwb25zZSJjCgxMb2FkZWRFdmVudHMSDQoFdG9waWMYASABKAkSJAoFYmxvY2sYAiABKAsyFS5nb2V0aGUudjEuRXZlbnRCbG9jaxILCgNpZHMYAyADKAYSEQoJc2VxdWVuY2VzGAQgAygEImcKCkJsb2NrUmFuZ2USDQoFdG9waWMYASABKAkSJAoFYmxvY2sYAiABKAsyFS5nb2V0aGUudjEuRXZlbnRCbG9jaxIMCgRmcm9tGAMgASgNEg8KAnRvGAQgASgNSACIAQFCBQoDX3RvIqoBCgpFdmVudEJsb2NrEhAKCGZpcnN0X2lkGAEgASgGEhYKDmZpcnN0X3NlcXVlbmNlGAIgASgGEg0KBWNvdW50GAMgASgHEhAKCGNoZWNrc3VtGAQgASgHEhAKCHBheWxvYWRzGAUgAygMEi4KCmF0dHJpYnV0ZXMYBiABKAsyGi5nb2V0aGUudjEuQmxvY2tBdHRyaWJ1dGVzEg8KB2lkX2dhcHMYByADKAQiYgoPQmxvY2tBdHRyaWJ1dGVzEg0KBXR5cGVzGAEgAygJEgwKBHRhZ3MYAiADKAkSDwoHdHlwZV9vZhgDIAMoDRIPCgd0YWdzX29mGAQgAygNEhAKCG1ldGFkYXRhGAUgAygJInMKBUV2ZW50Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDAoEdHlwZRgFIAEoCRIMCgR0YWdzGAYgAygJEhAKCG1ldGFkYXRhGAcgASgJIpUBCgtTZWVrUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIlCghwb3NpdGlvbhgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIjCgduZWFyZXN0GAMgASgOMhIuZ29ldGhlLnYxLk5lYXJlc3QSKwoLY29uc2lzdGVuY3kYBCABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kiLwoMU2Vla1Jlc3BvbnNlEh8KBWV2ZW50GAEgASgLMhAuZ29ldGhlLnYxLkV2ZW50KjoKBEVkZ2USFAoQRURHRV9VTlNQRUNJRklFRBAAEg4KCkVER0VfU1RBUlQQARIMCghFREdFX0VORBACKl8KC0NvbnNpc3RlbmN5EhsKF0NPTlNJU1RFTkNZX1VOU1BFQ0lGSUVEEAASFQoRQ09OU0lTVEVOQ1lfTE9DQUwQARIcChhDT05TSVNURU5DWV9MSU5FQVJJWkFCTEUQAipfCgdOZWFyZXN0EhcKE05FQVJFU1RfVU5TUEVDSUZJRUQQABIQCgxORUFSRVNUX05FWFQQARIUChBORUFSRVNUX1BSRVZJT1VTEAISEwoPTkVBUkVTVF9DTE9TRVNUEANCFFoSZ29ldGhlL3YxO2dvZXRoZXYxYgZwcm90bzM", [file_goethe_v1_error]);
+  fileDesc("ChRnb2V0aGUvdjEvcmVhZC5wcm90bxIJZ29ldGhlLnYxIl0KCFNlbGVjdG9yEg8KBXRvcGljGAEgASgJSAASEAoGcHJlZml4GAIgASgJSAASJAoEbGlzdBgDIAEoCzIULmdvZXRoZS52MS5Ub3BpY0xpc3RIAEIICgZ0b3BpY3MiGwoJVG9waWNMaXN0Eg4KBnRvcGljcxgBIAMoCSIoCglRdWVyeUl0ZW0SDQoFdHlwZXMYASADKAkSDAoEdGFncxgCIAMoCSKGAQoIUG9zaXRpb24SHwoEZWRnZRgBIAEoDjIPLmdvZXRoZS52MS5FZGdlSAASDAoCaWQYAiABKAZIABISCghzZXF1ZW5jZRgDIAEoBEgAEg8KBWFmdGVyGAQgASgGSAASEAoGY3Vyc29yGAUgASgJSAASDgoEdGltZRgGIAEoCUgAQgQKAmF0IowECgtSZWFkUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISIQoEZnJvbRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIPCgJ0bxgDIAEoBkgAiAEBEg8KB3JldmVyc2UYBCABKAgSEgoFbGltaXQYBSABKARIAYgBARIOCgZmb2xsb3cYBiABKAgSKwoLY29uc2lzdGVuY3kYByABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYCCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhIKCmF0dHJpYnV0ZXMYCSABKAgSFQoNbWVyZ2VkX2Jsb2NrcxgKIAEoCBIQCghrZXlfdGFncxgLIAEoCBISCgVwb2ludBgMIAEoCUgCiAEBEhIKBXNpbmNlGA0gASgGSAOIAQESEgoFdW50aWwYDiABKAZIBIgBARIXCgphZnRlcl90aW1lGA8gASgGSAWIAQESFgoJbG9nX29yZGVyGBAgASgISAaIAQESJwoGcGxhY2VzGBEgASgLMhcuZ29ldGhlLnYxLlBlcmlvZFBsYWNlc0IFCgNfdG9CCAoGX2xpbWl0QggKBl9wb2ludEIICgZfc2luY2VCCAoGX3VudGlsQg0KC19hZnRlcl90aW1lQgwKCl9sb2dfb3JkZXIiSQoMUGVyaW9kUGxhY2VzEiEKBGZyb20YASABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SDwoCdG8YAiABKAZIAIgBAUIFCgNfdG8itgEKDFJlYWRSZXNwb25zZRIlCgZibG9ja3MYASADKAsyFS5nb2V0aGUudjEuQmxvY2tSYW5nZRIYCgtiZWdhbl9hZnRlchgCIAEoBkgAiAEBEhIKBXBvaW50GAMgASgJSAGIAQESFwoKbmV4dF9ieXRlcxgEIAEoBEgCiAEBEg8KB2J5X3RpbWUYBSABKAhCDgoMX2JlZ2FuX2FmdGVyQggKBl9wb2ludEINCgtfbmV4dF9ieXRlcyI5ChBSZWFkUGFnZXNSZXF1ZXN0EiUKBXBhZ2VzGAEgAygLMhYuZ29ldGhlLnYxLlBhZ2VSZXF1ZXN0InUKC1BhZ2VSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIkCgRyZWFkGAIgASgLMhYuZ29ldGhlLnYxLlJlYWRSZXF1ZXN0EgwKBGxvYWQYAyABKAgSIgoEY2FsbBgEIAEoCzIULmdvZXRoZS52MS5TaG9ydENhbGwiLAoJU2hvcnRDYWxsEg4KBm1ldGhvZBgBIAEoCRIPCgdyZXF1ZXN0GAIgASgMIjMKEVJlYWRQYWdlc1Jlc3BvbnNlEh4KBXBhZ2VzGAEgAygLMg8uZ29ldGhlLnYxLlBhZ2UiygEKBFBhZ2USDgoGbnVtYmVyGAEgASgEEiUKBHJlYWQYAiABKAsyFy5nb2V0aGUudjEuUmVhZFJlc3BvbnNlEgwKBG1vcmUYAyABKAgSJwoGbG9hZGVkGAQgASgLMhcuZ29ldGhlLnYxLkxvYWRlZEV2ZW50cxIVCghyZXNwb25zZRgFIAEoDEgAiAEBEh8KBWVycm9yGAYgASgLMhAuZ29ldGhlLnYxLkVycm9yEg8KB2J5X3RpbWUYByABKAhCCwoJX3Jlc3BvbnNlImMKDExvYWRlZEV2ZW50cxINCgV0b3BpYxgBIAEoCRIkCgVibG9jaxgCIAEoCzIVLmdvZXRoZS52MS5FdmVudEJsb2NrEgsKA2lkcxgDIAMoBhIRCglzZXF1ZW5jZXMYBCADKAQiZwoKQmxvY2tSYW5nZRINCgV0b3BpYxgBIAEoCRIkCgVibG9jaxgCIAEoCzIVLmdvZXRoZS52MS5FdmVudEJsb2NrEgwKBGZyb20YAyABKA0SDwoCdG8YBCABKA1IAIgBAUIFCgNfdG8iqgEKCkV2ZW50QmxvY2sSEAoIZmlyc3RfaWQYASABKAYSFgoOZmlyc3Rfc2VxdWVuY2UYAiABKAYSDQoFY291bnQYAyABKAcSEAoIY2hlY2tzdW0YBCABKAcSEAoIcGF5bG9hZHMYBSADKAwSLgoKYXR0cmlidXRlcxgGIAEoCzIaLmdvZXRoZS52MS5CbG9ja0F0dHJpYnV0ZXMSDwoHaWRfZ2FwcxgHIAMoBCJiCg9CbG9ja0F0dHJpYnV0ZXMSDQoFdHlwZXMYASADKAkSDAoEdGFncxgCIAMoCRIPCgd0eXBlX29mGAMgAygNEg8KB3RhZ3Nfb2YYBCADKA0SEAoIbWV0YWRhdGEYBSADKAkijwEKBUV2ZW50Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDAoEdHlwZRgFIAEoCRIMCgR0YWdzGAYgAygJEhAKCG1ldGFkYXRhGAcgASgJEhEKBHRpbWUYCCABKAZIAIgBAUIHCgVfdGltZSLfAQoLU2Vla1JlcXVlc3QSDQoFdG9waWMYASABKAkSJQoIcG9zaXRpb24YAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SIwoHbmVhcmVzdBgDIAEoDjISLmdvZXRoZS52MS5OZWFyZXN0EisKC2NvbnNpc3RlbmN5GAQgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5EiMKBnRvcGljcxgFIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIjCgVtYXRjaBgGIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0iLwoMU2Vla1Jlc3BvbnNlEh8KBWV2ZW50GAEgASgLMhAuZ29ldGhlLnYxLkV2ZW50KjoKBEVkZ2USFAoQRURHRV9VTlNQRUNJRklFRBAAEg4KCkVER0VfU1RBUlQQARIMCghFREdFX0VORBACKl8KC0NvbnNpc3RlbmN5EhsKF0NPTlNJU1RFTkNZX1VOU1BFQ0lGSUVEEAASFQoRQ09OU0lTVEVOQ1lfTE9DQUwQARIcChhDT05TSVNURU5DWV9MSU5FQVJJWkFCTEUQAipfCgdOZWFyZXN0EhcKE05FQVJFU1RfVU5TUEVDSUZJRUQQABIQCgxORUFSRVNUX05FWFQQARIUChBORUFSRVNUX1BSRVZJT1VTEAISEwoPTkVBUkVTVF9DTE9TRVNUEANCFFoSZ29ldGhlL3YxO2dvZXRoZXYxYgZwcm90bzM", [file_goethe_v1_error]);
 
 /**
  * One topic, a list of topics, or all topics whose name starts with a prefix. The empty prefix
@@ -120,7 +120,7 @@ export type Position = Message<"goethe.v1.Position"> & {
     case: "edge";
   } | {
     /**
-     * An event's id, or a point in time: both are UNIX nanoseconds.
+     * An event's id, or any other place among the ids. UNIX nanoseconds.
      *
      * @generated from field: fixed64 id = 2;
      */
@@ -136,7 +136,7 @@ export type Position = Message<"goethe.v1.Position"> & {
     case: "sequence";
   } | {
     /**
-     * Right after the event with this id.
+     * Right after the event with this id. In a period, it continues behind that event in either direction.
      *
      * @generated from field: fixed64 after = 4;
      */
@@ -150,6 +150,15 @@ export type Position = Message<"goethe.v1.Position"> & {
      */
     value: string;
     case: "cursor";
+  } | {
+    /**
+     * A time in ISO 8601, such as `2026-01-31T12:00:00.000Z`. Seek, TrimTopic and a period compare it with the times of
+     * events, and all other calls with their ids. With up to three decimals, it stands for its whole millisecond.
+     *
+     * @generated from field: string time = 6;
+     */
+    value: string;
+    case: "time";
   } | { case: undefined; value?: undefined };
 };
 
@@ -161,7 +170,7 @@ export const PositionSchema: GenMessage<Position> = /*@__PURE__*/
   messageDesc(file_goethe_v1_read, 3);
 
 /**
- * The request of Read and of ReadEvents. ReadEvents needs none of the fields after `match`.
+ * The request of Read and of ReadEvents. Only Read needs the fields from `attributes` to `point`.
  *
  * @generated from message goethe.v1.ReadRequest
  */
@@ -235,8 +244,8 @@ export type ReadRequest = Message<"goethe.v1.ReadRequest"> & {
   mergedBlocks: boolean;
 
   /**
-   * True if the client ignores tags that begin with a control character, which stand for idempotency keys.
-   * Otherwise the server leaves them out.
+   * True if the client ignores tags that begin with a control character, which stand for idempotency keys
+   * and for the times of events out of order. Otherwise the server leaves them out.
    *
    * @generated from field: bool key_tags = 11;
    */
@@ -249,6 +258,40 @@ export type ReadRequest = Message<"goethe.v1.ReadRequest"> & {
    * @generated from field: optional string point = 12;
    */
   point?: string | undefined;
+
+  /**
+   * A period: only the events with since <= time < until, in UNIX nanoseconds. They come in time order, in which `from`
+   * and `to` then name places. With `follow`, `log_order` or a start at a cursor, they come in log order.
+   *
+   * @generated from field: optional fixed64 since = 13;
+   */
+  since?: bigint | undefined;
+
+  /**
+   * @generated from field: optional fixed64 until = 14;
+   */
+  until?: bigint | undefined;
+
+  /**
+   * In a period: the time of the event that `from.after` names, so that it need not exist any more. UNIX nanoseconds.
+   *
+   * @generated from field: optional fixed64 after_time = 15;
+   */
+  afterTime?: bigint | undefined;
+
+  /**
+   * Set it to continue a period that began at a cursor.
+   *
+   * @generated from field: optional bool log_order = 16;
+   */
+  logOrder?: boolean | undefined;
+
+  /**
+   * In a period, these replace `from` and `to`.
+   *
+   * @generated from field: goethe.v1.PeriodPlaces places = 17;
+   */
+  places?: PeriodPlaces | undefined;
 };
 
 /**
@@ -257,6 +300,31 @@ export type ReadRequest = Message<"goethe.v1.ReadRequest"> & {
  */
 export const ReadRequestSchema: GenMessage<ReadRequest> = /*@__PURE__*/
   messageDesc(file_goethe_v1_read, 4);
+
+/**
+ * A server of release 0.13 ignores periods. A client that supports it narrows `from` and `to` of the request to the
+ * period, and sends their own values here.
+ *
+ * @generated from message goethe.v1.PeriodPlaces
+ */
+export type PeriodPlaces = Message<"goethe.v1.PeriodPlaces"> & {
+  /**
+   * @generated from field: goethe.v1.Position from = 1;
+   */
+  from?: Position | undefined;
+
+  /**
+   * @generated from field: optional fixed64 to = 2;
+   */
+  to?: bigint | undefined;
+};
+
+/**
+ * Describes the message goethe.v1.PeriodPlaces.
+ * Use `create(PeriodPlacesSchema)` to create a new message.
+ */
+export const PeriodPlacesSchema: GenMessage<PeriodPlaces> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_read, 5);
 
 /**
  * @generated from message goethe.v1.ReadResponse
@@ -290,6 +358,13 @@ export type ReadResponse = Message<"goethe.v1.ReadResponse"> & {
    * @generated from field: optional uint64 next_bytes = 4;
    */
   nextBytes?: bigint | undefined;
+
+  /**
+   * In the first message of a period: the server has applied `since` and `until`.
+   *
+   * @generated from field: bool by_time = 5;
+   */
+  byTime: boolean;
 };
 
 /**
@@ -297,7 +372,7 @@ export type ReadResponse = Message<"goethe.v1.ReadResponse"> & {
  * Use `create(ReadResponseSchema)` to create a new message.
  */
 export const ReadResponseSchema: GenMessage<ReadResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 5);
+  messageDesc(file_goethe_v1_read, 6);
 
 /**
  * @generated from message goethe.v1.ReadPagesRequest
@@ -314,7 +389,7 @@ export type ReadPagesRequest = Message<"goethe.v1.ReadPagesRequest"> & {
  * Use `create(ReadPagesRequestSchema)` to create a new message.
  */
 export const ReadPagesRequestSchema: GenMessage<ReadPagesRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 6);
+  messageDesc(file_goethe_v1_read, 7);
 
 /**
  * @generated from message goethe.v1.PageRequest
@@ -355,7 +430,7 @@ export type PageRequest = Message<"goethe.v1.PageRequest"> & {
  * Use `create(PageRequestSchema)` to create a new message.
  */
 export const PageRequestSchema: GenMessage<PageRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 7);
+  messageDesc(file_goethe_v1_read, 8);
 
 /**
  * A call of Seek, OpenCursor or CommitCursor, with the credentials of the stream.
@@ -383,7 +458,7 @@ export type ShortCall = Message<"goethe.v1.ShortCall"> & {
  * Use `create(ShortCallSchema)` to create a new message.
  */
 export const ShortCallSchema: GenMessage<ShortCall> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 8);
+  messageDesc(file_goethe_v1_read, 9);
 
 /**
  * @generated from message goethe.v1.ReadPagesResponse
@@ -400,7 +475,7 @@ export type ReadPagesResponse = Message<"goethe.v1.ReadPagesResponse"> & {
  * Use `create(ReadPagesResponseSchema)` to create a new message.
  */
 export const ReadPagesResponseSchema: GenMessage<ReadPagesResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 9);
+  messageDesc(file_goethe_v1_read, 10);
 
 /**
  * @generated from message goethe.v1.Page
@@ -448,6 +523,13 @@ export type Page = Message<"goethe.v1.Page"> & {
    * @generated from field: goethe.v1.Error error = 6;
    */
   error?: Error | undefined;
+
+  /**
+   * True if the read is a period, and the server has applied `since` and `until`.
+   *
+   * @generated from field: bool by_time = 7;
+   */
+  byTime: boolean;
 };
 
 /**
@@ -455,7 +537,7 @@ export type Page = Message<"goethe.v1.Page"> & {
  * Use `create(PageSchema)` to create a new message.
  */
 export const PageSchema: GenMessage<Page> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 10);
+  messageDesc(file_goethe_v1_read, 11);
 
 /**
  * Events of one topic that need not be consecutive.
@@ -495,7 +577,7 @@ export type LoadedEvents = Message<"goethe.v1.LoadedEvents"> & {
  * Use `create(LoadedEventsSchema)` to create a new message.
  */
 export const LoadedEventsSchema: GenMessage<LoadedEvents> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 11);
+  messageDesc(file_goethe_v1_read, 12);
 
 /**
  * Some of the events of a block.
@@ -536,7 +618,7 @@ export type BlockRange = Message<"goethe.v1.BlockRange"> & {
  * Use `create(BlockRangeSchema)` to create a new message.
  */
 export const BlockRangeSchema: GenMessage<BlockRange> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 12);
+  messageDesc(file_goethe_v1_read, 13);
 
 /**
  * Consecutive events of one topic, as one append or group commit stored them.
@@ -596,7 +678,7 @@ export type EventBlock = Message<"goethe.v1.EventBlock"> & {
  * Use `create(EventBlockSchema)` to create a new message.
  */
 export const EventBlockSchema: GenMessage<EventBlock> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 13);
+  messageDesc(file_goethe_v1_read, 14);
 
 /**
  * The types, tags and metadata of the events of a block. A field is empty if no event has a value for
@@ -646,7 +728,7 @@ export type BlockAttributes = Message<"goethe.v1.BlockAttributes"> & {
  * Use `create(BlockAttributesSchema)` to create a new message.
  */
 export const BlockAttributesSchema: GenMessage<BlockAttributes> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 14);
+  messageDesc(file_goethe_v1_read, 15);
 
 /**
  * @generated from message goethe.v1.Event
@@ -692,6 +774,13 @@ export type Event = Message<"goethe.v1.Event"> & {
    * @generated from field: string metadata = 7;
    */
   metadata: string;
+
+  /**
+   * UNIX nanoseconds. Absent if it is the millisecond of the id, as for all events in order.
+   *
+   * @generated from field: optional fixed64 time = 8;
+   */
+  time?: bigint | undefined;
 };
 
 /**
@@ -699,7 +788,7 @@ export type Event = Message<"goethe.v1.Event"> & {
  * Use `create(EventSchema)` to create a new message.
  */
 export const EventSchema: GenMessage<Event> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 15);
+  messageDesc(file_goethe_v1_read, 16);
 
 /**
  * @generated from message goethe.v1.SeekRequest
@@ -726,6 +815,20 @@ export type SeekRequest = Message<"goethe.v1.SeekRequest"> & {
    * @generated from field: goethe.v1.Consistency consistency = 4;
    */
   consistency: Consistency;
+
+  /**
+   * In place of `topic`.
+   *
+   * @generated from field: goethe.v1.Selector topics = 5;
+   */
+  topics?: Selector | undefined;
+
+  /**
+   * Finds only an event that matches one of these items. Empty: any event.
+   *
+   * @generated from field: repeated goethe.v1.QueryItem match = 6;
+   */
+  match: QueryItem[];
 };
 
 /**
@@ -733,7 +836,7 @@ export type SeekRequest = Message<"goethe.v1.SeekRequest"> & {
  * Use `create(SeekRequestSchema)` to create a new message.
  */
 export const SeekRequestSchema: GenMessage<SeekRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 16);
+  messageDesc(file_goethe_v1_read, 17);
 
 /**
  * @generated from message goethe.v1.SeekResponse
@@ -752,7 +855,7 @@ export type SeekResponse = Message<"goethe.v1.SeekResponse"> & {
  * Use `create(SeekResponseSchema)` to create a new message.
  */
 export const SeekResponseSchema: GenMessage<SeekResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 17);
+  messageDesc(file_goethe_v1_read, 18);
 
 /**
  * @generated from enum goethe.v1.Edge

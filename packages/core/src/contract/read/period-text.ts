@@ -1,0 +1,53 @@
+/**
+ * The event behind which a period continues, as URLs have it after `after:` and `before:`:
+ *
+ *     ID         The log looks the event up.
+ *     ID@TIME    The event has this time, in ISO 8601. So it need not exist any more.
+ *     0ID        The same for an event in order, as 20 digits. A server of release 0.13 reads that as the id.
+ *     ID@log     The period continues in log order.
+ */
+import { eventIdOfText } from '../arguments/position-text.js'
+import { dateOf, nanosecondsPerMs } from '../clock.js'
+import { timeOfText } from '../text/date-text.js'
+import type { PeriodEvent } from './exact-period.js'
+
+const paddedDigits = 20
+
+/** Numbers with fewer digits would be sequences. */
+const idDigitsMin = 17
+
+export function textOfPeriodEvent({ id, time }: PeriodEvent, inLogOrder = false): string {
+  const digits = String(id).padStart(idDigitsMin, '0')
+  if (inLogOrder) return `${digits}@log`
+  if (time === undefined) return digits
+  const isShort = digits.length < paddedDigits && time.getTime() === Number(id / nanosecondsPerMs)
+  return isShort ? digits.padStart(paddedDigits, '0') : `${digits}@${time.toISOString()}`
+}
+
+/** Returns undefined for a bare id, and for invalid text. */
+export function periodEventOfText(
+  text: string,
+): { event: PeriodEvent; inLogOrder: boolean } | undefined {
+  const [, digits = '', rest] = /^(\d+)(?:@(.+))?$/.exec(text) ?? []
+  const parsed = eventIdOfText(digits)
+  if ('expected' in parsed) return undefined
+  const id = parsed.value
+  if (rest === 'log') return { event: { id }, inLogOrder: true }
+  if (rest === undefined) {
+    const isPadded = digits.length === paddedDigits && digits.startsWith('0')
+    return isPadded ? { event: { id, time: dateOf(id) }, inLogOrder: false } : undefined
+  }
+  const time = timeOfText(rest)
+  if ('expected' in time || time.value < 0n) return undefined
+  return { event: { id, time: dateOf(time.value) }, inLogOrder: false }
+}
+
+/**
+ * A time in UNIX nanoseconds as text, which tells it from an id. With three decimals, it stands for its whole
+ * millisecond, and otherwise it is exact.
+ */
+export function textOfTime(time: bigint, isMillisecond = false): string {
+  const text = dateOf(time).toISOString()
+  if (isMillisecond) return text
+  return `${text.slice(0, -1)}${String(time % nanosecondsPerMs).padStart(6, '0')}Z`
+}
