@@ -33,7 +33,7 @@ const unknownOutcomes = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WR
 /** Several appends at once, so that they share commits. */
 export async function appendSome(world: World): Promise<void> {
   const { random, choose, times, way } = world
-  if (times.share > 0 && !way.movesTimes && random.chance(0.1)) return backfill(world)
+  if (times.share > 0 && !way.movesTimes && random.chance(0.15)) return backfill(world)
   const calls = Array.from({ length: random.pick([1, 1, 2, 4]) }, () => {
     const hasProducer = random.chance(0.25)
     const topics = Array.from({ length: random.pick([1, 1, 1, 2, 3]) }, () => choose.topic())
