@@ -38,6 +38,11 @@ const patterns = [
     String.raw`(?<day>\d\d?) ${clock(':')}( (?<utc>UTC|GMT)(?= \d{4}$))? (?<year>\d{4})${zone}?`,
 ].map((pattern) => new RegExp(`^${pattern}$`, 'i'))
 
+/** Most programs write this form. An import has it in each row, and named groups take several times as long. */
+const usualPattern = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.(\d{1,9}))?(Z|[+-]\d\d(?::\d\d)?)?$/
+
+const fourCenturiesMs = 146_097 * 86_400_000
+
 /** UNIX nanoseconds of a date; they are negative before 1970. */
 export function timeOfText(text: string): ParsedText<bigint> {
   const parts = datePartsOf(text)
@@ -49,11 +54,10 @@ export function timeOfText(text: string): ParsedText<bigint> {
 export function timeOfParts(parts: DateParts): ParsedText<bigint> {
   const mistake = mistakeInParts(parts)
   if (mistake !== undefined) return { expected: mistake }
-  // `Date.UTC` reads years below 100 as years of the 20th century.
-  const date = new Date(0)
-  date.setUTCFullYear(parts.year, parts.month - 1, parts.day)
-  date.setUTCHours(parts.hour, parts.minute - (parts.offsetMinutes ?? 0), parts.second)
-  return { value: BigInt(date.getTime()) * 1_000_000n + parts.nanoseconds }
+  const { year, month, day, hour, minute, second, offsetMinutes = 0 } = parts
+  // `Date.UTC` reads years below 100 as years of the 20th century. The calendar repeats after 400 years.
+  const laterMs = Date.UTC(year + 400, month - 1, day, hour, minute - offsetMinutes, second)
+  return { value: BigInt(laterMs - fourCenturiesMs) * 1_000_000n + parts.nanoseconds }
 }
 
 /** Describes the valid form of a text that looks like a date but is invalid. */
@@ -92,6 +96,8 @@ export interface DateParts {
 
 /** Splits a date into its parts, without checking that the date exists. */
 export function datePartsOf(text: string): DateParts | undefined {
+  const usual = usualPattern.exec(text)
+  if (usual !== null) return usualPartsOf(text, usual[1], usual[2])
   let groups: Record<string, string> | undefined
   for (const pattern of patterns) groups ??= pattern.exec(text)?.groups
   if (groups === undefined) return undefined
@@ -111,8 +117,31 @@ export function datePartsOf(text: string): DateParts | undefined {
   }
 }
 
+function usualPartsOf(
+  text: string,
+  fraction: string | undefined,
+  zoneName: string | undefined,
+): DateParts {
+  return {
+    year: 100 * twoDigitsAt(text, 0) + twoDigitsAt(text, 2),
+    month: twoDigitsAt(text, 5),
+    day: twoDigitsAt(text, 8),
+    hour: twoDigitsAt(text, 11),
+    minute: twoDigitsAt(text, 14),
+    second: twoDigitsAt(text, 17),
+    nanoseconds: fraction ? BigInt(Number(fraction) * 10 ** (9 - fraction.length)) : 0n,
+    offsetMinutes: zoneName === undefined ? undefined : offsetMinutesOf(zoneName),
+    weekday: undefined,
+  }
+}
+
+function twoDigitsAt(text: string, at: number): number {
+  return 10 * (text.charCodeAt(at) - 0x30) + text.charCodeAt(at + 1) - 0x30
+}
+
 /** The offset of a time zone from UTC. */
 export function offsetMinutesOf(name: string): number {
+  if (name === 'Z') return 0
   const [, sign, hours = 0, minutes = 0] = /^([+-])(\d\d):?(\d\d)?$/.exec(name) ?? []
   const offset = Number(hours) * 60 + Number(minutes)
   return sign === '-' ? -offset : offset
