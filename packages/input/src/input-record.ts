@@ -8,14 +8,16 @@ export interface InputRecord {
   /** Whether it is a row of a table. All rows have the same fields. */
   readonly isRow?: true
   readonly row?: WrittenRow
+  /** The payload of a row as text and as a value, so that nobody has to parse it again. */
+  readonly json?: { text: string; value: Readonly<Record<string, string>> } | undefined
 }
 
 /** A row as its table has it, so that a caller can set it aside. */
 export interface WrittenRow {
   /** The same object for all rows of a table. */
   readonly table: WrittenTable
-  /** UTF-8, with or without the end of its line. */
-  readonly bytes: Uint8Array
+  /** Returns UTF-8, with or without the end of its line. Only a bad row needs it. */
+  readonly toBytes: () => Uint8Array
   /** True if a stray quotation mark may have made it of several rows. */
   readonly mayJoinRows: boolean
 }

@@ -15,7 +15,8 @@ export interface JsonObject {
 }
 
 /** Parses a record that must be a JSON object. */
-export function jsonObjectOf({ payload, place, row }: InputRecord): JsonObject {
+export function jsonObjectOf({ payload, place, row, json }: InputRecord): JsonObject {
+  if (json !== undefined) return json
   checkJsonDepth(payload, place)
   const text = (textOf(payload) ?? '').trim()
   const rowFault = 'no valid JSON object'
@@ -85,6 +86,8 @@ export function fieldAt(json: JsonObject, names: readonly string[]): unknown {
 
 /** Returns the field with this name or path. Numbers are text. */
 export function fieldOf(json: JsonObject, path: string): unknown {
+  const own = json.value[path]
+  if (typeof own === 'string') return own
   return fieldAt(json, namesOfPath(json, path))
 }
 

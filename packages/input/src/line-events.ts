@@ -55,6 +55,7 @@ export function recordParser(format: RecordFormat): RecordParser {
   const paths = [needed, timeFields, dataField, fields?.paths].flatMap((path) => path ?? [])
   const numbered = new NumberedColumns(paths)
   const numberedTopic = new NumberedColumns(optional === undefined ? [] : [optional])
+  const topicOfText = rememberingLast(escapeTopic)
   return (record) => {
     const { payload, place } = record
     if ((topicField ?? timeField ?? dataField ?? fields) === undefined) {
@@ -67,7 +68,8 @@ export function recordParser(format: RecordFormat): RecordParser {
     const json = hasCellValues ? withCellValues(plain, fields?.tagPaths ?? []) : plain
     // As text, a cell stays unchanged even if it holds JSON.
     const data = format.dataAsText && Object.hasOwn(plain.value, dataField!) ? plain : json
-    const ownTopic = topicField === undefined ? topic! : topicOf(json, topicField, topic, record)
+    const ownTopic =
+      topicField === undefined ? topic! : topicOf(json, topicField, topic, record, topicOfText)
     return {
       topic: ownTopic,
       payload:
@@ -115,9 +117,10 @@ function topicOf(
   field: string,
   fallback: string | undefined,
   record: InputRecord,
+  topicOfText: (text: string) => string,
 ): string {
   const found = fieldOf(json, field)
-  if (typeof found === 'string') return escapeTopic(found)
+  if (typeof found === 'string') return topicOfText(found)
   if ((found === undefined || found === null) && fallback !== undefined) return fallback
   throw wrongField(
     json,
@@ -126,6 +129,12 @@ function topicOf(
     `no topic: its field '${field}' is ${describeField(found)}`,
     'no topic',
   )
+}
+
+/** Successive rows often have the same topic. With the same string, each later look-up of it is fast too. */
+function rememberingLast(convert: (text: string) => string): (text: string) => string {
+  let last: { text: string; result: string } | undefined
+  return (text) => (last?.text === text ? last : (last = { text, result: convert(text) })).result
 }
 
 const noTime = 'no valid time'

@@ -32,6 +32,8 @@ interface TableOptions extends LayoutOptions {
   literalQuotes?: boolean | undefined
   /** True if the caller may leave out a row that the table has yielded. */
   skipBadRows?: boolean | undefined
+  /** True if the caller reads the fields of each row. */
+  needsJson?: boolean | undefined
 }
 
 export async function* tableRecordsOf(
@@ -96,6 +98,9 @@ class Table {
   readonly #shape: TableShape
   /** The column names as JSON, each with a colon. Undefined for a column without a name. */
   #names: readonly (string | undefined)[] | undefined
+  /** The column names, if the caller reads fields, and if each name is a key as it is. */
+  #keys: readonly string[] | undefined
+  readonly #needsJson: boolean
   /** The names that the first columns get if the header has none for them. */
   #indexNames: readonly string[] = []
   readonly #notedColumns = new Set<number>()
@@ -128,6 +133,8 @@ class Table {
     this.#lineEnd = layout.lineEnd
     this.#columns = columns
     this.#names = columns?.map(memberStartOf)
+    this.#needsJson = options.needsJson ?? false
+    if (this.#needsJson && columns?.every(isPlainKey)) this.#keys = columns
   }
 
   get hasNames(): boolean {
@@ -155,7 +162,7 @@ class Table {
       if (this.#shape.columns === 1 && this.#titles > 0) {
         this.#refuseSkipped('one column, but comments with several above it')
       }
-      const payload = this.#object(row, place)
+      const text = this.#object(row, place)
       if (!this.#hasRow && this.#columns !== undefined) this.#noteFirstRow(record, place)
       if (this.#remarks.take(leading, place)) this.#storedPrefixes.add(commentPrefixOf(row.raw))
       else this.#remarks.takeOtherData()
@@ -164,7 +171,9 @@ class Table {
       const loss = this.#removedQuotes?.take(row, place)
       if (loss !== undefined) this.notes.push(`${loss}. ${quoteAdvice}${this.#delimiterOption}`)
       const mayJoinRows = this.#lines > line && this.#isLikeRows(row)
-      return { payload, place, isRow: true, row: this.#writtenRowOf(row, mayJoinRows) }
+      const written = this.#writtenRowOf(row, mayJoinRows)
+      const json = this.#keys && { text, value: valueOfRow(this.#keys, record) }
+      return { payload: Buffer.from(text), place, isRow: true, row: written, json }
     }
     const skipped = whyNoHeader(record, this.#shape)
     // A column of row numbers is often named `#`.
@@ -237,18 +246,19 @@ class Table {
   #takeHeader(row: Row, place: string): void {
     const { names, repeated } = columnNamesOf(row.record, place, this.#lines)
     this.#names = names.map((name) => (name === '' ? undefined : memberStartOf(name)))
+    if (this.#needsJson && repeated === undefined && names.every(isPlainKey)) this.#keys = names
     this.#indexNames = indexNamesOf(names)
     this.#written = { ...this.#written, header: this.#bytesOf(row), repeatedColumns: repeated }
     if (repeated !== undefined) this.notes.push(repeated.note)
   }
 
   #writtenRowOf(row: Row, mayJoinRows: boolean): WrittenRow {
-    return { table: this.#written, bytes: this.#bytesOf(row), mayJoinRows }
+    return { table: this.#written, toBytes: () => this.#bytesOf(row), mayJoinRows }
   }
 
-  #bytesOf({ record, raw, bytes }: Row): Uint8Array {
-    const isChanged = this.#hasLiteralQuotes && raw.includes('"')
-    return isChanged ? Buffer.from(record.join(this.#shape.delimiter)) : bytes
+  #bytesOf(row: Row): Uint8Array {
+    const isChanged = this.#hasLiteralQuotes && row.raw.includes('"')
+    return isChanged ? Buffer.from(row.record.join(this.#shape.delimiter)) : row.bytes
   }
 
   /** Whether the first and the last line of a row both have enough delimiters to be rows of their own. */
@@ -313,7 +323,7 @@ class Table {
     )
   }
 
-  #object(row: Row, place: string): Uint8Array {
+  #object(row: Row, place: string): string {
     const { record } = row
     const names = this.#names!
     if (record.length < names.length && !this.#allowsShortRows) {
@@ -330,9 +340,10 @@ class Table {
     for (let column = 0; column < Math.max(record.length, names.length); column++) {
       const name = names[column]
       const value = record[column] ?? ''
-      if (name !== undefined) members += `,${name}${JSON.stringify(value)}`
+      if (name !== undefined) members += `${members && ','}${name}${jsonOfText(value)}`
       else if (value.trim() === '') continue
-      else if (column < this.#indexNames.length) members += `,${this.#indexMember(column, value)}`
+      else if (column < this.#indexNames.length)
+        members += `${members && ','}${this.#indexMember(column, value)}`
       else {
         this.#refuse(
           row,
@@ -342,7 +353,7 @@ class Table {
         )
       }
     }
-    return Buffer.from(`{${members.slice(1)}}`)
+    return `{${members}}`
   }
 
   #indexMember(column: number, value: string): string {
@@ -411,6 +422,21 @@ function countIn(record: readonly string[], character: string): number {
     for (let at = -1; (at = value.indexOf(character, at + 1)) !== -1;) count++
   }
   return count
+}
+
+function isPlainKey(name: string): boolean {
+  return name !== '' && name !== '__proto__'
+}
+
+function valueOfRow(keys: readonly string[], cells: readonly string[]): Record<string, string> {
+  const value: Record<string, string> = {}
+  for (let column = 0; column < keys.length; column++) value[keys[column]!] = cells[column] ?? ''
+  return value
+}
+
+/** Most cells need no escapes, and the test for those is faster than `JSON.stringify`. */
+function jsonOfText(text: string): string {
+  return /[^ !#-[\]-\ud7ff]/.test(text) ? JSON.stringify(text) : `"${text}"`
 }
 
 function memberStartOf(name: string): string {

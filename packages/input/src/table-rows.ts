@@ -2,16 +2,17 @@
  * Splits a table into rows, and yields each row as soon as its line ends. The stream of csv-parse would hold back the
  * newest row until more bytes arrive, so this module parses the complete lines of each chunk as a text of their own.
  */
+import { isUtf8 } from 'node:buffer'
 import { CsvError, type Options, parse } from 'csv-parse/sync'
 import { columnsMax, wideRowIn } from './table-width.js'
 import { lineBytesMax } from './text-options.js'
 
 export interface Row {
   record: readonly string[]
-  /** The row as the input has it, but with only the first byte of each delimiter and line end. */
+  /** The row as the input has it, but maybe with only the first byte of each delimiter and line end. */
   raw: string
   /** The exact text of the row. */
-  bytes: Uint8Array
+  readonly bytes: Uint8Array
 }
 
 export interface RowSyntax {
@@ -21,6 +22,7 @@ export interface RowSyntax {
   readonly isSpaced: boolean
 }
 
+const quote = 0x22
 const lineFeed = 0x0a
 const carriageReturn = 0x0d
 
@@ -81,11 +83,40 @@ function closesQuote(lines: Buffer): boolean {
   return lines.toString('latin1').replaceAll('""', '').includes('"')
 }
 
+/** Lines without quotation marks need no parser, which would take a quarter of the time of an import. */
+function plainRowsOf(text: Buffer, delimiter: string): Row[] | undefined {
+  if (text.length >= columnsMax || text.includes(quote) || !isUtf8(text)) return undefined
+  const lines = text.toString().split('\n')
+  const last = lines.pop()!
+  const rows = lines.map((line) => {
+    const values = line.endsWith('\r') ? line.replace(/\r?\r$/, '') : line
+    return new PlainRow(values.split(delimiter), `${line}\n`)
+  })
+  if (last !== '') rows.push(new PlainRow(last.split(delimiter), last))
+  return rows
+}
+
+class PlainRow implements Row {
+  readonly record: readonly string[]
+  readonly raw: string
+
+  constructor(record: readonly string[], raw: string) {
+    this.record = record
+    this.raw = raw
+  }
+
+  get bytes(): Uint8Array {
+    return Buffer.from(this.raw)
+  }
+}
+
 /** After an error, `rest` is the text from the row that caused it. */
 function parseRows(
   text: Buffer,
   { delimiter, lineEnd, isSpaced }: RowSyntax,
 ): { rows: Row[]; rest: Buffer; error?: CsvError } {
+  const plain = lineEnd === '\n' && !isSpaced ? plainRowsOf(text, delimiter) : undefined
+  if (plain !== undefined) return { rows: plain, rest: text.subarray(text.length) }
   const rows: Row[] = []
   let end = 0
   const options: Options = {

@@ -4,7 +4,7 @@
  */
 import { type Stats, fstatSync, statSync } from 'node:fs'
 import { extname } from 'node:path'
-import type { InputRecord, WrittenRow, WrittenTable } from '@goethe/input'
+import type { InputRecord, WrittenTable } from '@goethe/input'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { type OnCopy, RewrittenFile } from './rewritten-file.js'
@@ -78,7 +78,7 @@ export class BadRowFiles {
     file.write(
       row === undefined
         ? Buffer.concat([payload!, Buffer.from('\n')])
-        : Buffer.from(lineOf(row.bytes)),
+        : Buffer.from(lineOf(row.toBytes())),
     )
   }
 
@@ -116,6 +116,6 @@ export class BadRowFiles {
   }
 }
 
-function lineOf(bytes: WrittenRow['bytes']): string {
+function lineOf(bytes: Uint8Array): string {
   return `${String(bytes).replace(/\r{0,2}\n$|\r$/, '')}\n`
 }

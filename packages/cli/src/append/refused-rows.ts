@@ -35,6 +35,8 @@ export class RefusedRows {
   /** The first row for each error of the log. */
   readonly #first = new Map<GoetheErrorCode, InputError>()
   #validTopic: string | undefined
+  /** Times up to this one are not in the future, so most rows need no clock. */
+  #validTime = 0n
 
   constructor(eventBytesMax = eventBytesMaxDefault) {
     this.#eventBytesMax = eventBytesMax
@@ -61,11 +63,11 @@ export class RefusedRows {
 
   #faultOf(event: InputEvent): [GoetheErrorCode, fault: string, advice: string] | undefined {
     const { topic, time = 0n, payload, attributes } = event
-    const timeMs = Number(time / 1_000_000n)
-    if (timeMs > 0 && timeMs > Date.now() + futureTimeMsMax) {
+    if (time > this.#validTime) this.#validTime = BigInt(Date.now() + futureTimeMsMax) * 1_000_000n
+    if (time > this.#validTime) {
       return [
         'GOETHE_TIME_IN_FUTURE',
-        `the time ${new Date(timeMs).toISOString()}, which is in the future`,
+        `the time ${new Date(Number(time / 1_000_000n)).toISOString()}, which is in the future`,
         'Check --time-zone and --time-format, or remove the row',
       ]
     }
