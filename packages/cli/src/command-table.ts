@@ -70,7 +70,7 @@ export const commandTable: Readonly<Record<string, readonly ListedCommand[]>> = 
   'Inspect:': [
     {
       synopsis: 'topics [options]',
-      description: 'List the topics with their number of events, size and time range.',
+      description: 'List the topics with their number of events, size, and first and last event.',
       load: async () => (await import('./commands/topics.js')).topicsCommand,
     },
     {

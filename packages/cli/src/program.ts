@@ -36,10 +36,10 @@ and --json override this. NO_COLOR turns colours off.`,
       ['goethe serve --data my-log', 'start a server; run the other commands in another terminal'],
       [`goethe append orders '{"item":"Faust"}'`, 'append an event'],
       [
-        'goethe read orders --from -1h --follow',
+        'goethe read orders --since -1h --follow',
         'print the events of the last hour, then new ones',
       ],
-      ['goethe read orders --data my-log --from 2026-01-01', 'read a directory without a server'],
+      ['goethe read orders --data my-log --since 2026-01-01', 'read a directory without a server'],
       ['goethe read --help', 'show the help of a command'],
     ],
   })

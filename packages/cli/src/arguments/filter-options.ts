@@ -2,16 +2,19 @@
 import type {
   ConsistencyOptions,
   EventLogApi,
+  LogEvent,
   Position,
   ReadOptions,
   TimeInput,
   TopicSelector,
 } from '@goethe/core'
+import { dateOf, futureTimeMsMax, isTime } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { consistencyOption } from './consistency-option.js'
 import { type MatchOptions, matchOf, withMatchOptions } from './match-options.js'
 import { idOrTimeParser, parseStart, withTimeAsText } from './position.js'
 import { parseCount } from './quantity.js'
+import { exactTimeOf } from './time.js'
 import { type ZoneOptions, withZoneOption } from './zone-option.js'
 
 export interface FilterOptions extends ConsistencyOptions, MatchOptions, ZoneOptions {
@@ -22,6 +25,7 @@ export interface FilterOptions extends ConsistencyOptions, MatchOptions, ZoneOpt
   reverse?: true
   limit?: number
   tail?: number
+  follow?: true
 }
 
 export function withFilterOptions(command: Command): Command {
@@ -38,10 +42,10 @@ export function withFilterOptions(command: Command): Command {
     )
     .option(
       '--since <time>',
-      'only events at or after this time, also with --reverse',
+      'only events whose time is this one or later, ordered by time unless they are followed',
       idOrTimeParser(),
     )
-    .option('--until <time>', 'only events before this time, also with --reverse', idOrTimeParser())
+    .option('--until <time>', 'only events whose time is before this one', idOrTimeParser())
     .option('-n, --limit <number>', 'print at most this many events', parseCount)
     .option('-r, --reverse', 'print the newest events first')
     .addOption(
@@ -77,19 +81,43 @@ async function tailOf(
   topics: TopicSelector,
   { tail, since, to, until, consistency, ...options }: FilterOptions,
 ): Promise<Position | undefined> {
-  let id: bigint | undefined
-  const from = to === undefined ? undefined : { before: idOrTimeParser()(String(to)) }
-  const last = {
-    match: matchOf(options),
-    from,
-    since,
-    until,
-    reverse: true,
-    limit: tail,
-    consistency,
+  const end = to === undefined ? undefined : idOrTimeParser()(String(to))
+  const backwards = { match: matchOf(options), reverse: true, consistency }
+  const isPeriod = (since ?? until) !== undefined
+  if (isPeriod && options.follow) {
+    const from = end === undefined ? undefined : { before: end }
+    // The time of an event can be a little ahead of its id.
+    const firstMs = since === undefined ? 0 : dateOf(since).getTime() - futureTimeMsMax
+    const events = log.read(topics, { from, to: new Date(Math.max(firstMs - 1, 0)), ...backwards })
+    return tailInLogOrder(events, tail!, since, until)
   }
-  for await (const events of log.read(topics, last).batches()) {
-    id = events.at(-1)!.id
+  // In a period, a place is an event, so a time must end the period itself.
+  const endsPeriod = isPeriod && end !== undefined && isTime(to)
+  const last = {
+    from: end === undefined || endsPeriod ? undefined : { before: end },
+    since,
+    until: endsPeriod && end < (until ?? end + 1n) ? end : until,
+    limit: tail,
+    ...backwards,
+  }
+  let id: bigint | undefined
+  for await (const events of log.read(topics, last).batches()) id = events.at(-1)!.id
+  return id
+}
+
+/** A period that waits for new events comes in the order of the log, so its tail is what has arrived last. */
+async function tailInLogOrder(
+  backwards: AsyncIterable<LogEvent>,
+  count: number,
+  since = 0n,
+  until: bigint | undefined,
+): Promise<bigint | undefined> {
+  let id: bigint | undefined
+  for await (const event of backwards) {
+    const time = exactTimeOf(event)
+    if (time < since || (until !== undefined && time >= until)) continue
+    id = event.id
+    if (--count <= 0) break
   }
   return id
 }

@@ -82,11 +82,9 @@ async function deleteTopic(
     throw error
   })
   const events = description === undefined ? 'all its events' : plural(description.count, 'event')
+  const period = description?.first === undefined ? '' : await periodText(log, topic)
   await shell.notes.line(
-    description?.first === undefined
-      ? `This removes ${name} with ${events}, its consumers and settings.`
-      : `This removes ${name} with ${events}, from ${formatTime(description.first.time)} to ` +
-          `${formatTime(description.last.time)}, its consumers and settings.`,
+    `This removes ${name} with ${events}${period}, its consumers and settings.`,
   )
   const { lastId, ifUnused } = options
   if (!ifUnused && (await hasWaitingEvents(log, topic)))
@@ -121,4 +119,13 @@ async function deleteConsumer(
   )
   await confirm(shell, `Delete the consumer ${name} at ${place ?? 'the start'}?`, options)
   await cursor.delete()
+}
+
+/** The first and the last event of a topic need not be its oldest and its youngest. */
+async function periodText(log: EventLogApi, topic: string): Promise<string> {
+  const period = { since: new Date(0), limit: 1 }
+  const [oldest] = await log.read(topic, period).toArray()
+  const [youngest] = await log.read(topic, { reverse: true, ...period }).toArray()
+  if (oldest === undefined || youngest === undefined) return ''
+  return `, from ${formatTime(oldest.time)} to ${formatTime(youngest.time)}`
 }

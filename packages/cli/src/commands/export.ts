@@ -96,7 +96,7 @@ For a complete copy of the log, use goethe backup, which is also faster.`,
     examples: [
       ['goethe export -o all.ndjson.gz', 'all events'],
       ['goethe export orders --type OrderPaid -o paid.csv', 'some, for a spreadsheet'],
-      ['goethe export orders --from 2026-01-01 | jq -r .payload', 'some, for another program'],
+      ['goethe export orders --since 2026-01-01 | jq -r .payload', 'some, for another program'],
       ['goethe export orders | goethe import --server goethe://other:1337', 'to another log'],
     ],
   })

@@ -28,7 +28,6 @@ import { isSeveral, parseSelector, positionHelp } from '../arguments/position.js
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, FilterOptions, CsvOptions {
-  follow?: true
   payload: PayloadForm
   payloads?: true
   separator: string
@@ -93,7 +92,7 @@ export function readCommand(shell: Shell): Command {
       csvHelp,
     ],
     examples: [
-      ['goethe read orders --from 2019-05-03 --limit 10', 'print the first events from a date on'],
+      ['goethe read orders --since 2019-05-03 --limit 10', 'print the first events from a date on'],
       [
         "goethe read '*' --type OrderPlaced --type OrderPaid --tag customer:4",
         'print what customer 4 ordered and paid',
@@ -112,7 +111,7 @@ export function readCommand(shell: Shell): Command {
         'goethe read orders --tail 1 --consistency linearizable',
         'print the last acknowledged event of a cluster',
       ],
-      ["goethe read 'sensor-*' --from -1h", 'print the last hour of several topics'],
+      ["goethe read 'sensor-*' --since -1h", 'print the last hour of several topics'],
       ['goethe read orders --format csv --fields time,data.item', 'print a table'],
       ['goethe read orders --payloads | jq .item', 'pass payloads to another program'],
       [

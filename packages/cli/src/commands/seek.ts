@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
+import { firstEventFrom } from '../listing/first-event.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
@@ -75,7 +76,10 @@ export function seekCommand(shell: Shell): Command {
     details: [
       `Without --consumer, the command changes nothing. With --consumer, processes that use this consumer
 continue from the new position; processes that read through its cursor get the error GOETHE_FENCED.
-The command first prints how many events the consumer skips or processes again.`,
+The command first prints how many events the consumer skips or processes again.
+
+A seek to a time goes by the events' own times. A consumer keeps the order of the log: it moves to the
+first event that the log has received from that time on.`,
       positionHelp,
     ],
     examples: [
@@ -150,9 +154,7 @@ async function targetOf(
   position: PositionInput,
 ): Promise<{ next: LogEvent | undefined; sequence: number }> {
   const { last } = await log.describe(topic)
-  // `seek` would return the last event for the end, but a consumer at the end has passed that
-  // event.
-  const next = position === 'end' ? undefined : await log.seek(topic, position)
+  const next = await firstEventFrom(log, topic, position)
   return { next, sequence: next === undefined ? last.sequence : next.sequence - 1 }
 }
 

@@ -19,7 +19,7 @@ interface Options extends LogCommandOptions {
 export function topicsCommand(shell: Shell): Command {
   const command = logCommand(
     'topics',
-    'List the topics with their number of events, size and time range.',
+    'List the topics with their number of events, size, and first and last event.',
   )
     .option('-p, --prefix <text>', 'list only topics whose names start with this text')
     .option('--names', 'print only the names, one per line')

@@ -158,7 +158,7 @@ function clock(lastId: bigint): Finding {
   return warning(
     'clock',
     `The last event is ${formatDuration(aheadMs)} ahead of the clock of this machine.`,
-    'Correct the clock. Until it catches up, new events get the next ids after the last event.',
+    'Correct the clock. Until it catches up, new events keep their times, but get the next ids after the last event.',
   )
 }
 
