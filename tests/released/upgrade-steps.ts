@@ -122,6 +122,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     ],
   },
   { title: 'Read periods with `since` and `until`', removes: ['GOETHE_TIME_MOVED'] },
+  { title: 'Import without `--allow-late`', removes: ['--allow-late'] },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

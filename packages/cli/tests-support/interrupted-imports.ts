@@ -1,4 +1,4 @@
-/** Generates imports, interrupts them, continues them as the command says, and compares their logs. */
+/** Generates imports, interrupts them, continues them between live events as the command says, and compares their logs. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { EventLog } from '@goethe/core'
@@ -34,12 +34,12 @@ export function interruptedImports(
   const anyStop = fc.record({
     isKill: onlyKills ? fc.constant(true) : fc.boolean(),
     percent: fc.nat(99),
+    liveTopics: fc.subarray(['a', 'b', 'c']),
   })
   return fc.asyncProperty(
     fc.array(anyRow, { minLength: 10, maxLength: 30 }),
     fc.array(anyStop, { minLength: 1, maxLength: 3 }),
     async (values, stops) => {
-      if (variant.order === '') values.sort(([one], [other]) => one - other)
       const rows = values.flatMap(([day, topic, cents]) =>
         Array<string>(copies).fill(`${day}.03.2024,${topic},${cents}`),
       )
@@ -56,7 +56,7 @@ const tableOf = (rows: readonly string[]): string => ['day,shop,cents', ...rows,
 async function importedEvents(
   { add, order, files }: Variant,
   rows: readonly string[],
-  stops: readonly { isKill: boolean; percent: number }[],
+  stops: readonly { isKill: boolean; percent: number; liveTopics: string[] }[],
   kill: Kill,
 ): Promise<string[]> {
   const { folder, remove } = await temporaryFolder()
@@ -76,7 +76,7 @@ async function importedEvents(
   try {
     if (add) await runGoethe(['import', ...options], { input: tableOf(earlierRows) })
     let words = ['import', ...paths, ...options, order, add ? '--add' : ''].filter(Boolean)
-    for (const { isKill, percent } of stops) {
+    for (const { isKill, percent, liveTopics } of stops) {
       const at = Math.floor((rows.length * percent) / 100)
       await write(isKill ? undefined : at)
       if (isKill) words = afterKill(words, await kill(words, at, log))
@@ -85,12 +85,15 @@ async function importedEvents(
         expect(code).toBe(1)
         words = printedCommand(stderr) ?? words
       }
+      for (const topic of liveTopics) await log.append(topic, 'live')
     }
     await write()
     const { code, stderr } = await runGoethe(words)
     expect({ code, stderr }).toEqual({ code: 0, stderr })
     const events = await log.read('*').toArray()
-    return events.map((event) => `${event.id} ${event.topic} ${event.sequence} ${event.text()}`)
+    return events
+      .filter((event) => event.text() !== 'live')
+      .map((event) => `${event.time.toISOString()} ${event.topic} ${event.text()}`)
   } finally {
     await server.stop()
     await log.close()

@@ -5,21 +5,20 @@
  * events meanwhile. So, whatever fails, the log has the first events of the stream and no others,
  * and a caller that continues after them appends nothing twice.
  */
-import type {
-  AppendConditions,
-  AppendEntry,
-  EventLogApi,
-  Expectation,
-  NewEvent,
-  Receipt,
+import {
+  type AppendConditions,
+  type AppendEntry,
+  type EventLogApi,
+  type NewEvent,
+  type Receipt,
+  isGoetheError,
 } from '@goethe/core'
 import { type InputEvent, eventToAppend } from './new-event.js'
+import { type ExpectedEvent, hasRivalImport } from './rival-import.js'
 
 /** The largest number of events and bytes in a batch. A single event may be larger. */
 const batchEventsMax = 4000
 const batchBytesMax = 1024 * 1024
-/** An event did not get its own time if its id is at least this much later. */
-const lateNs = 1_000_000_000n
 
 /** What was appended. */
 export interface Appended {
@@ -27,9 +26,9 @@ export interface Appended {
   topics: Set<string>
   first: Receipt | undefined
   last: Receipt | undefined
-  /** How many events got a later time than their own, because the log already had later events. */
-  late: number
 }
+
+type Log = Pick<EventLogApi, 'appendAll' | 'read'>
 
 type Entry = AppendEntry & { payloads: (Uint8Array | NewEvent)[] }
 
@@ -42,17 +41,18 @@ export class BatchAppender {
     topics: new Set(),
     first: undefined,
     last: undefined,
-    late: 0,
   }
-  readonly #log: EventLogApi
+  readonly #log: Log
   /** The batch that is being appended. Never rejects. */
   #inFlight: Promise<void> | undefined
   /** Whether to send the collected events as soon as no batch is being appended. */
   #isDue = false
   #failure: { error: unknown } | undefined
   #entries: Entry[] = []
-  /** The topics for which the current batch already has an expectation. */
-  readonly #expecting = new Set<string>()
+  /** The first event of each topic in the current batch, if it has an expectation. */
+  #expected = new Map<string, ExpectedEvent>()
+  /** Whether other programs append to the topics. Events with a time then expect nothing, or they might never get in. */
+  #sharesTopics = false
   #events = 0
   #bytes = 0
   /** The conditions of the next batch. */
@@ -62,32 +62,34 @@ export class BatchAppender {
    * The conditions apply to the first event. Each later event is appended only if `expect` and
    * `unless` still hold, apart from the events of this stream before it.
    */
-  constructor(log: EventLogApi, conditions: StreamConditions = {}) {
+  constructor(log: Log, conditions: StreamConditions = {}) {
     this.#log = log
     this.#conditions = conditions
   }
 
   /**
-   * Adds an event to the current batch. Waits while the batch is full. Rejects after an append has
-   * failed. If `expect` is given, each event of a topic must expect the one before it.
+   * Adds an event to the current batch. Returns a promise if the batch is full, or if an append has failed. `sequence`
+   * is the one that the topic should have before the event. With it, a second run of the same stream stops this one.
    */
-  async add(input: InputEvent, expect?: Expectation): Promise<void> {
-    const { topic, payload, attributes, time, keepRecords } = input
+  add(input: InputEvent, sequence?: number): Promise<void> | undefined {
+    if (this.#failure !== undefined) return Promise.reject(this.#failure.error as Error)
     if (this.#events >= batchEventsMax || this.#bytes >= batchBytesMax) {
-      await this.settle()
-      this.flush()
+      return this.settle().then(() => {
+        this.flush()
+        return this.add(input, sequence)
+      })
     }
-    if (this.#failure !== undefined) throw this.#failure.error
-    const last = this.#entries.at(-1)
-    const joins = last?.topic === topic && time === undefined && last.time === undefined
+    const { topic, payload, attributes, time, keepRecords } = input
     const event = eventToAppend(payload, attributes)
-    if (joins) last.payloads.push(event)
+    const last = time === undefined ? this.#entries.at(-1) : undefined
+    if (last?.topic === topic && last.time === undefined) last.payloads.push(event)
     else {
-      const conditions = { time, keepRecords, expect: this.#firstOf(topic, expect) }
-      this.#entries.push({ topic, payloads: [event], ...conditions })
+      const expect = this.#firstOf(input, sequence)
+      this.#entries.push({ topic, payloads: [event], time, keepRecords, expect })
     }
     this.#events++
     this.#bytes += payload.length + (attributes?.size ?? 0)
+    return undefined
   }
 
   /** Sends the collected events without waiting for more. */
@@ -113,53 +115,62 @@ export class BatchAppender {
     this.#isDue = false
     if (this.#failure !== undefined || this.#entries.length === 0) return
     const entries = this.#entries
+    const expected = this.#expected
     this.#entries = []
-    this.#expecting.clear()
+    this.#expected = new Map()
     this.#events = 0
     this.#bytes = 0
     // With conditions, all events have one topic and no times, so a batch is a single append.
     const { expect, unless } = this.#conditions
     if (expect !== undefined) entries[0]!.expect = expect
     if (unless !== undefined) entries[0]!.unless = unless
-    this.#inFlight = this.#send(entries).finally(() => {
+    this.#inFlight = this.#send(entries, expected).finally(() => {
       this.#inFlight = undefined
       if (this.#isDue) this.#sendGathered()
     })
   }
 
-  async #send(entries: readonly Entry[]): Promise<void> {
+  async #send(entries: Entry[], expected: ReadonlyMap<string, ExpectedEvent>): Promise<void> {
     try {
-      const receipts = await this.#log.appendAll(entries)
-      for (const [index, receipt] of receipts.entries()) this.#count(entries[index]!, receipt)
+      const receipts = await this.#append(entries).catch(async (error: unknown) => {
+        const mayShare = expected.size > 0 && isGoetheError(error, 'GOETHE_CONFLICT')
+        if (!mayShare || this.#sharesTopics || (await hasRivalImport(this.#log, expected.values())))
+          throw error
+        this.#sharesTopics = true
+        return this.#append(entries)
+      })
+      this.#count(receipts)
       this.#conditions = conditionsAfter(this.#conditions, receipts.at(-1)!)
     } catch (error) {
       this.#failure ??= { error }
     }
   }
 
+  #append(entries: Entry[]): Promise<Receipt[]> {
+    if (this.#sharesTopics)
+      for (const entry of entries) if (entry.time !== undefined) entry.expect = undefined
+    return this.#log.appendAll(entries)
+  }
+
   /**
    * An atomic append compares all expectations with the state before it, so only the first event of
    * a topic may have one.
    */
-  #firstOf(topic: string, expect: Expectation | undefined): Expectation | undefined {
-    if (expect === undefined || this.#expecting.has(topic)) return undefined
-    this.#expecting.add(topic)
-    return expect
+  #firstOf(event: InputEvent, sequence: number | undefined): number | undefined {
+    if (sequence === undefined || this.#expected.has(event.topic)) return undefined
+    this.#expected.set(event.topic, { event, sequence })
+    return sequence
   }
 
-  #count(entry: Entry, receipt: Receipt): void {
+  #count(receipts: readonly Receipt[]): void {
     const { appended } = this
-    appended.count += receipt.count
-    appended.topics.add(receipt.topic)
-    appended.first ??= receipt
-    appended.last = receipt
-    if (typeof entry.time === 'bigint' && isLate(entry.time, receipt.firstId)) appended.late++
+    for (const { topic, count } of receipts) {
+      appended.count += count
+      appended.topics.add(topic)
+    }
+    appended.first ??= receipts[0]
+    appended.last = receipts.at(-1)
   }
-}
-
-/** Whether an event with this id did not get its own time. */
-export function isLate(time: bigint, id: bigint): boolean {
-  return id - time >= lateNs
 }
 
 /** Returns the conditions of a stream for the events after a receipt. */

@@ -66,7 +66,7 @@ export class EventParser {
       return
     }
     if (isImport && topic === undefined && !hasFields(options)) {
-      this.parse = exportedRecordParser(attributes)
+      this.parse = exportedRecordParser(times, attributes)
       return
     }
     const { topicField, timeField, dataField } = options
@@ -110,7 +110,7 @@ export class EventParser {
   /** Says what to do if the last event lies before the previous one only because of a change of the clocks. */
   get adviceOnOrder(): string | undefined {
     if (!this.#times.hasGoneBack) return undefined
-    return 'The clocks show this hour twice. If the row belongs to its second pass, pass --repeated-hour order'
+    return 'The clocks show this hour twice. If the row belongs to its second pass, pass --repeated-hour order. If each such time means the first pass, pass --sort'
   }
 
   /** Reports the local times that fell into a change of the clocks. Call it instead of `end` if the input fails. */

@@ -1,188 +1,225 @@
 /**
- * The events of a topic that an interrupted import has appended. A resumed import would silently skip the rows of
- * another input, so it compares the first and the last of the skipped events with those in the log.
+ * Tells which rows of a resumed import are in a topic already. A row with a time is there if an event equals it,
+ * wherever that event is.
+ *
+ * That leaves the rows without a time, and those that were trimmed, edited, or read with other options. To append them
+ * would double them. So a row that is not found is compared with the event at its place, which follows the event of the row
+ * before it. If the two are related, the row is skipped, but a later row must confirm that the places are right.
  */
-import { createHash } from 'node:crypto'
-import type { EventLogApi, TopicDescription } from '@goethe/core'
-import { isLate } from './batch-appender.js'
-import { dateText } from './field-time.js'
+import type { EventLogApi, LogEvent, TopicDescription } from '@goethe/core'
 import { InputError } from './input-error.js'
 import type { InputEvent } from './new-event.js'
+import { hasSameContent, hasSamePayload, millisecondOf } from './row-content.js'
+import { type Difference, differenceError, differenceOf, zoneShiftMsMax } from './row-difference.js'
+import { StoredRows } from './stored-rows.js'
 
 export interface ComparisonOptions {
-  /** Times may be earlier than the last event. */
-  allowLate: boolean
   /** Skipped rows may differ from their events, if the last one of each topic is the same or has the same time. */
-  allowChanged?: boolean
-  /** A skipped event must have its own time in the log. Use it if equal payloads do not prove equal times. */
-  comparesTimes?: boolean
-  /** Like `comparesTimes`, but accepts an event that may have got the next free id because it was late. */
-  comparesShiftedTimes?: boolean
-}
-
-/** What the comparison knows about a row that differs from its event. */
-export interface Difference {
-  /** Whether `allowChanged` may accept it. */
-  readonly mayBeChanged: boolean
-  /** Whether it is the topic's first row, and later than all of its events. */
-  readonly isNewInput: boolean
-  /** Whether it has the event's payload, and only another type, other tags or other metadata. */
-  readonly hasSamePayload: boolean
+  allowChanged?: boolean | undefined
+  /** Whether each payload is the whole row, with the text of its time. */
+  hasTimeInPayload?: boolean | undefined
 }
 
 interface Options extends ComparisonOptions {
-  /** Says what the user can do. */
-  readonly adviceOn: (difference: Difference) => string
+  /** The last id of the log before the import, or 0n if that is not known. */
+  readonly startId: bigint
+  /** Whether equal events up to `startId` do not count. */
+  readonly add: boolean
   /** Gets a note about a row that differs from its event, if that is no error. */
-  readonly onDoubt: (kind: 'time' | 'content', note: string) => Promise<void>
+  readonly onDoubt: (note: string) => Promise<void>
 }
 
-const timeAdvice =
-  'Pass the same --time-format and --time-zone as before, and --allow-late if the event got a later id. ' +
-  'If the stored times are wrong, import into a new log'
-
-/** It has no payload, because an import keeps one of these for each topic. */
-interface SkippedEvent {
-  readonly sequence: number
-  readonly place: string
-  readonly time: bigint | undefined
-  readonly digest: string
-  readonly payloadDigest: string
-}
+/** An import may have many topics, so it keeps few events of each. */
+const pageEventsMax = 200
 
 export class ImportedEvents {
-  /** Whether an event of the input was found in the log. */
+  /** Whether a row was found in the log. */
   isConfirmed = false
-  readonly lastSequence: number
   readonly #log: EventLogApi
   readonly #stored: TopicDescription
   readonly #options: Options
-  #unchecked: SkippedEvent | undefined
-  #skipped = 0
-  /** The first row that differs from its event, if `allowChanged` has accepted it. */
-  #changed: SkippedEvent | undefined
+  readonly #rows: StoredRows
+  /** The sequence of the event at the next row's place. */
+  #next = 1
+  /** The events from there on, in reverse. */
+  #page: LogEvent[] = []
+  #rowCount = 0
+  /** Whether the topic has shown events that are no rows. Then the same time does not relate an event to a row. */
+  #isShared = false
+  /** Whether the last row was new. The next one then has no place in the topic. */
+  #isBeyond = false
+  /** The place of the first row that may be trimmed, until the first remaining event confirms that. */
+  #trimmed: string | undefined
+  /** The last row, if it differs from its event. */
+  #doubt: Difference | undefined
 
-  constructor(log: EventLogApi, stored: TopicDescription, options: Options) {
-    this.lastSequence = stored.last.sequence
+  private constructor(log: EventLogApi, stored: TopicDescription, options: Options) {
     this.#log = log
     this.#stored = stored
     this.#options = options
+    this.#rows = new StoredRows(log, stored, options.add ? options.startId : 0n)
   }
 
-  /** Returns how many events the topic had when this id was the last one of the log. */
-  async countUpTo(id: bigint): Promise<number> {
-    const { topic, createdAt } = this.#stored
-    if (id === 0n || BigInt(createdAt.getTime()) * 1_000_000n > id) return 0
-    // If a trim has removed imported events, this count is too high, and the first comparison fails.
-    const [next] = await this.#log.read(topic, { from: { after: id }, limit: 1 }).toArray()
-    if (next !== undefined) return next.sequence - 1
-    throw new InputError(
-      `A trim has removed imported events of ${topic}, so the command cannot tell where to continue`,
-      {
-        advice: 'Remove the imported rows from the input, and pass --add without --resume-after',
-        concernsAllRows: true,
-      },
-    )
+  static async open(
+    log: EventLogApi,
+    stored: TopicDescription,
+    options: Options,
+  ): Promise<ImportedEvents> {
+    const imported = new ImportedEvents(log, stored, options)
+    if (!imported.isOlderThanImport) return imported
+    const next = await log.seek(stored.topic, { after: options.startId })
+    imported.#next = next?.sequence ?? stored.last.sequence + 1
+    return imported
   }
 
-  /** Takes the next skipped event. Throws if that shows another input. */
-  async check(event: InputEvent, sequence: number, place: string): Promise<void> {
-    const { time } = event
+  /** Whether the topic had events when the import began, as far as that is known. */
+  get isOlderThanImport(): boolean {
+    const { startId } = this.#options
+    return startId > 0n && this.#stored.createdAt.getTime() <= millisecondOf(startId)
+  }
+
+  /** Takes the next row of the topic. Throws if that shows another input. */
+  async has(row: InputEvent, place: string): Promise<boolean> {
+    this.#rowCount++
+    const { time } = row
+    const sequence =
+      time === undefined ? undefined : await this.#rows.take(row, millisecondOf(time))
+    if (sequence !== undefined) {
+      this.#confirm(sequence)
+      return true
+    }
+    if (this.#isBeyond) return false
+    if (this.#mayBeTrimmed(row, place)) {
+      this.#trimmed ??= place
+      this.#next++
+      return true
+    }
+    if (await this.#isAtItsPlace(row, place)) return true
+    await this.end()
+    if (this.#rowCount === 1 && time !== undefined) await this.#checkFirstRow(row, place, time)
+    this.#isBeyond = true
+    return false
+  }
+
+  /** Throws unless the skipped rows so far are confirmed. Call this after the last row. */
+  async end(): Promise<void> {
+    await this.#checkDoubt()
+    // If the topic has no event left, nothing can confirm the trimmed rows.
+    if (this.#trimmed !== undefined && this.#stored.first !== undefined)
+      throw this.#trimError(this.#trimmed)
+  }
+
+  get #firstSequence(): number {
+    return this.#stored.first?.sequence ?? this.#stored.last.sequence + 1
+  }
+
+  #confirm(sequence: number): void {
+    if (this.#trimmed !== undefined && sequence !== this.#next) throw this.#trimError(this.#trimmed)
+    // The event belongs to this row, and so not to the doubtful one.
+    if (this.#doubt !== undefined && sequence < this.#next) throw this.#errorOf(this.#doubt, false)
+    this.#isShared ||= sequence > Math.max(this.#next, this.#firstSequence)
+    this.#next = Math.max(this.#next, sequence + 1)
+    this.#trimmed = this.#doubt = undefined
+    this.#isBeyond = false
+    this.isConfirmed = true
+  }
+
+  #mayBeTrimmed({ time }: InputEvent, place: string): boolean {
     const { first, last } = this.#stored
-    this.#skipped++
-    // No event has an id before its time. That tells a newer input also from trimmed events.
-    const isNewer = time !== undefined && time > last.id
-    if (first !== undefined && sequence >= first.sequence && !isRedacted(event)) {
-      this.#unchecked = { sequence, place, time, ...digestsOf(event) }
-      if (!this.isConfirmed || isNewer) await this.#compare(sequence === last.sequence)
+    if (this.#firstSequence === 1 || (time !== undefined && time > last.id)) return false
+    if (!this.isOlderThanImport) return this.#next < this.#firstSequence
+    // Nothing tells how many of the trimmed events came from this import.
+    const mayLackRows = (first?.id ?? last.id) > this.#options.startId
+    if (this.#rowCount === 1 && mayLackRows && (time !== undefined || first === undefined))
+      throw this.#trimError(place)
+    return false
+  }
+
+  async #isAtItsPlace(row: InputEvent, place: string): Promise<boolean> {
+    const event = await this.#nextEvent()
+    if (event === undefined) return false
+    const { allowChanged = false, hasTimeInPayload = false } = this.#options
+    const difference = differenceOf(row, place, event, hasTimeInPayload)
+    if (difference === undefined) return false
+    const { kind } = difference
+    const isSame =
+      kind === 'edited'
+        ? event.redacted !== undefined || isRedacted(row) || hasSameContent(row, event)
+        : kind === 'moved' && hasTimeInPayload
+    if (isSame) {
+      this.#confirm(event.sequence)
+      return true
     }
-    if (isNewer) throw this.#otherInput({ place, sequence, time }, false)
-    if (sequence === last.sequence) await this.checkLatest()
+    if (this.#isShared && !allowChanged && !hasSamePayload(row, event)) return false
+    const mustBeSame = !this.isConfirmed && kind !== 'moved' && !allowChanged
+    if (mustBeSame || (kind === 'shifted' && hasTimeInPayload)) throw this.#errorOf(difference)
+    this.#doubt = difference
+    this.#next++
+    return true
   }
 
-  /** Compares the latest skipped event with the log, unless that is done. Call it when no more are skipped. */
-  async checkLatest(): Promise<void> {
-    await this.#compare(true)
-    if (this.#changed !== undefined && !this.isConfirmed)
-      throw this.#otherInput(this.#changed, false)
-  }
-
-  async #compare(isLast: boolean): Promise<void> {
-    const skipped = this.#unchecked
-    if (skipped === undefined) return
-    const { sequence, time } = skipped
-    this.#unchecked = undefined
-    const stored = await this.#log.seek(this.#stored.topic, sequence)
-    if (stored?.sequence !== sequence) return
-    const { digest, payloadDigest } = digestsOf(stored)
-    if (digest === skipped.digest) this.isConfirmed = true
-    else if (stored.redacted === undefined) {
-      const hasItsTime = time !== undefined && time <= stored.id && !isLate(time, stored.id)
-      const mayBeChanged = hasItsTime || (!isLast && (time ?? 0n) <= stored.id)
-      if (!mayBeChanged || !this.#options.allowChanged)
-        throw this.#otherInput(skipped, mayBeChanged, payloadDigest === skipped.payloadDigest)
-      this.#changed ??= skipped
-      if (isLast) {
-        this.isConfirmed = true
-        await this.#options.onDoubt(
-          'content',
-          `${skipped.place} differs from event #${sequence} of ${stored.topic}, but has its time, so it is skipped as an ` +
-            'edited row. If the source has removed rows, the log now lacks new ones',
-        )
-      }
+  async #nextEvent(): Promise<LogEvent | undefined> {
+    const { topic, last } = this.#stored
+    if (this.#next < this.#firstSequence || this.#next > last.sequence) return undefined
+    while ((this.#page.at(-1)?.sequence ?? Infinity) < this.#next) this.#page.pop()
+    if (this.#page.length === 0) {
+      const limit = Math.min(this.#rowCount, pageEventsMax)
+      const reader = this.#log.read(topic, { from: this.#next, limit, consistency: 'linearizable' })
+      this.#page = (await reader.toArray()).reverse()
     }
-    if (time !== undefined) await this.#compareTime(skipped, time, stored.id)
+    const event = this.#page.at(-1)
+    return event?.sequence === this.#next ? event : undefined
   }
 
-  async #compareTime({ place, sequence }: SkippedEvent, time: bigint, id: bigint): Promise<void> {
-    if (time <= id && !isLate(time, id)) return
-    const { allowLate, comparesTimes, comparesShiftedTimes, onDoubt } = this.#options
-    // Another zone or format shifts a time by whole seconds. The id of a late event is one nanosecond after another id.
-    const isShifted = (id - time) % 1_000_000_000n === 0n
-    const fault = `${place} has the time ${dateText(time)}, but event #${sequence} of ${this.#stored.topic} has ${dateText(id)}`
-    if (time > id || (!allowLate && (comparesTimes || (comparesShiftedTimes && isShifted)))) {
-      throw new InputError(fault, { advice: timeAdvice, concernsAllRows: true })
-    }
-    if (isShifted || !allowLate) await onDoubt('time', `${fault}. ${timeAdvice}`)
+  /** No later row can confirm the last skipped one, so only its time and --allow-changed can. */
+  async #checkDoubt(): Promise<void> {
+    if (this.#doubt === undefined) return
+    const { row, place, event, kind } = this.#doubt
+    const mayBeChanged = row.time !== undefined && kind !== 'shifted'
+    if (!mayBeChanged || !this.#options.allowChanged) throw this.#errorOf(this.#doubt, mayBeChanged)
+    this.#trimmed = this.#doubt = undefined
+    this.isConfirmed = true
+    await this.#options.onDoubt(
+      `${place} differs from event #${event.sequence} of ${event.topic}, but is skipped as an edited row. ` +
+        'If the source has removed rows, the log now lacks new ones',
+    )
   }
 
-  #otherInput(
-    { place, sequence, time = 0n }: Pick<SkippedEvent, 'place' | 'sequence' | 'time'>,
-    mayBeChanged: boolean,
-    hasSamePayload = false,
-  ): InputError {
-    const isNewInput = this.#skipped === 1 && time > this.#stored.last.id
+  /** Among other events, the place of the first row is not known. With other options, no row would be found. */
+  async #checkFirstRow(row: InputEvent, place: string, time: bigint): Promise<void> {
+    const { startId, allowChanged = false, hasTimeInPayload = false } = this.#options
+    const event = await this.#rows.findNear(
+      millisecondOf(time),
+      hasTimeInPayload ? zoneShiftMsMax : 0,
+      (near) =>
+        near.id > startId && (hasSamePayload(row, near) || (!allowChanged && hasTime(near, time))),
+    )
+    const difference = event && differenceOf(row, place, event, hasTimeInPayload)
+    if (difference !== undefined) throw this.#errorOf(difference, false)
+  }
+
+  #errorOf(difference: Difference, mayBeChanged = true): InputError {
+    return differenceError(difference, mayBeChanged && !this.#options.allowChanged)
+  }
+
+  #trimError(place: string): InputError {
     return new InputError(
-      `${place} differs from event #${sequence} of ${this.#stored.topic} in the log: this is not the input of the ` +
-        'interrupted import',
+      `A trim has removed events of ${this.#stored.topic}, so the command cannot tell whether it has imported ${place}`,
       {
-        advice: this.#options.adviceOn({ mayBeChanged, isNewInput, hasSamePayload }),
+        advice:
+          'If the rows have times, pass --resume --add, which appends each row that the log lacks, also a trimmed one. ' +
+          'Otherwise remove the imported rows from the input, and pass only --add',
         concernsAllRows: true,
       },
     )
   }
+}
+
+function hasTime(event: LogEvent, time: bigint): boolean {
+  return event.time.getTime() === millisecondOf(time)
 }
 
 /** The input may be the export of a log that has redacted the event since. */
 function isRedacted({ payload, attributes }: InputEvent): boolean {
   return payload.length === 0 && attributes?.metadata?.['redacted'] !== undefined
-}
-
-/** Returns hashes of all that an import stores of an event, and of its payload. The order of the members of its metadata does not count. */
-function digestsOf({
-  payload,
-  attributes,
-}: Pick<InputEvent, 'payload' | 'attributes'>): Pick<SkippedEvent, 'digest' | 'payloadDigest'> {
-  const { type, tags, metadata } = attributes ?? {}
-  const json = JSON.stringify([type, tags, metadata], withSortedMembers)
-  const payloadDigest = createHash('sha1').update(payload).digest('base64')
-  return {
-    payloadDigest,
-    digest: createHash('sha1').update(json).update(payloadDigest).digest('base64'),
-  }
-}
-
-function withSortedMembers(_name: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
-  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
 }

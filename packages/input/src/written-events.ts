@@ -12,6 +12,7 @@ import { type JsonObject, describeField, fieldAt, jsonObjectOf, textAt } from '.
 import type { RecordParser } from './line-events.js'
 import { InputError } from './input-error.js'
 import { isReadableJson } from './json-depth.js'
+import { millisecondOf } from './row-content.js'
 
 interface WrittenFormat {
   /** Replaces the topics of the events. */
@@ -23,14 +24,18 @@ interface WrittenFormat {
 }
 
 /** Parses the lines of an export, which have a topic, an id and a payload. */
-export function exportedRecordParser(attributes: EventAttributes | undefined): RecordParser {
+export function exportedRecordParser(
+  times: FieldTimes,
+  attributes: EventAttributes | undefined,
+): RecordParser {
   return (record) => {
     const { place } = record
     const json = jsonObjectOf(record)
     const { topic, id } = json.value
-    const time = typeof id === 'string' ? idOfText(id) : undefined
+    const idTime = typeof id === 'string' ? idOfText(id) : undefined
     const payload = payloadOf(json, place)
-    if (typeof topic === 'string' && time !== undefined && payload !== undefined) {
+    if (typeof topic === 'string' && idTime !== undefined && payload !== undefined) {
+      const time = exactTimeOf(idTime, writtenTimeOf(json, times, place, topic))
       const joined = joinedAttributes(attributesOf(json, place), attributes, place, true)
       const isRecord = isOwnTopic(topic) || hasRecords(joined?.metadata ?? {}, joined?.tags ?? [])
       return { topic, payload, attributes: joined, time, keepRecords: isRecord || undefined }
@@ -134,10 +139,23 @@ function timeOf(
   topic: string,
 ): bigint | undefined {
   const { id } = json.value
-  if (id !== undefined) {
-    const time = typeof id === 'string' ? idOfText(id) : undefined
-    return time ?? wrong(place, 'id', id, 'the id of an event as text')
-  }
+  if (id === undefined) return writtenTimeOf(json, times, place, topic)
+  const idTime = typeof id === 'string' ? idOfText(id) : undefined
+  if (idTime === undefined) wrong(place, 'id', id, 'the id of an event as text')
+  return exactTimeOf(idTime, writtenTimeOf(json, times, place, topic))
+}
+
+/** The id of an event has the nanoseconds of its time, unless the event arrived out of order. */
+function exactTimeOf(id: bigint, time: bigint | undefined): bigint {
+  return time === undefined || millisecondOf(time) === millisecondOf(id) ? id : time
+}
+
+function writtenTimeOf(
+  json: JsonObject,
+  times: FieldTimes,
+  place: string,
+  topic: string,
+): bigint | undefined {
   const written = fieldAt(json, ['time'])
   if (written === undefined) return undefined
   const time = times.of(written, topic)

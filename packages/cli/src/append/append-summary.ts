@@ -10,32 +10,18 @@ import { type FormatOptions, isJson } from '../opening/log-command.js'
 import { escapeControls } from '../output/payload.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
-import { silenceWarnings } from '@goethe/core'
 import { keepBadRowsNote } from './row-advice.js'
 import type { Passed } from './stored-records.js'
 
-/**
- * Prints what was appended. If events did not get their own time, also says so on standard error.
- */
+/** Prints what was appended. */
 export async function tellAppended(
-  { output, notes }: Shell,
+  { output }: Shell,
   appended: Appended,
-  options: FormatOptions & { sort?: boolean },
+  options: FormatOptions,
   more: { skipped?: number; leftOut?: number | undefined } = {},
 ): Promise<void> {
   if (isJson(options, output)) await output.json({ ...appendedFields(appended), ...more })
   else await output.line(appendedLine(appended))
-  const late = lateLine(appended)
-  if (late === undefined) return
-  await notes.line(late)
-  if (!options.sort)
-    await notes.line('To keep all times, append the input to a new log with --sort')
-}
-
-/** Runs the appends of a command. Its summary counts the late events, so the log need not warn of them too. */
-export function countingLateEvents<Result>(append: () => Promise<Result>): Promise<Result> {
-  const undo = silenceWarnings('GOETHE_TIME_MOVED')
-  return append().finally(undo)
 }
 
 /** Whether the advice of an error changes the stored part of the input, so that no command continues it. */
@@ -106,7 +92,7 @@ export async function isPipe(path = '-'): Promise<boolean> {
 }
 
 /** Describes what was appended, as JSON fields for programs. */
-function appendedFields({ count, topics, first, last, late }: Appended): object {
+function appendedFields({ count, topics, first, last }: Appended): object {
   if (first === undefined || last === undefined) return { count: 0 }
   const isOne = topics.size === 1
   return {
@@ -117,7 +103,6 @@ function appendedFields({ count, topics, first, last, late }: Appended): object 
     ...(isOne ? { firstSequence: first.firstSequence, lastSequence: last.lastSequence } : {}),
     durability: last.durability,
     ...(last.repeated ? { repeated: true } : {}),
-    ...(late > 0 ? { late } : {}),
   }
 }
 
@@ -132,13 +117,4 @@ function appendedLine({ count, topics, first, last }: Appended): string {
     count === 1 ? `#${first.firstSequence}` : `#${first.firstSequence} to #${last.lastSequence}`
   const verb = last.repeated ? 'already appended' : 'appended'
   return `${events} ${verb} to ${escapeControls(first.topic)}: ${sequences}, last id ${last.lastId}`
-}
-
-/** Describes events that did not get their own time. Returns undefined if there are none. */
-function lateLine({ late }: Appended): string | undefined {
-  if (late === 0) return undefined
-  return (
-    `${plural(late, 'event')} did not get the time of ${late === 1 ? 'its' : 'their'} field, because it is ` +
-    'earlier than the last event of the log, and ids always increase'
-  )
 }

@@ -83,10 +83,6 @@ export async function tellBadRowFiles(
       ...commandLinesOf(command, { ...changesFor(file, options), ...changes }, args),
     ])
   }
-  if (options.timeField === undefined && command.name() !== 'import') return
-  await notes.line(
-    'Rows that are older than the last event then get a later time. To keep their times, correct the input, and use a new log',
-  )
 }
 
 /** The file is UTF-8, and has only the rows and their header. */

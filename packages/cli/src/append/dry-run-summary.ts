@@ -13,8 +13,6 @@ export class DryRunSummary {
   leftOut: number | undefined
   /** How many events an earlier run has imported. */
   skipped = 0
-  /** How many events would get a later time than their own. */
-  late = 0
   #count = 0
   readonly #topics = new Set<string>()
   readonly #first: InputEvent[] = []
@@ -32,7 +30,7 @@ export class DryRunSummary {
 
   /** The summary as JSON fields for programs. */
   get fields(): object {
-    const { badRows, leftOut, skipped, late } = this
+    const { badRows, leftOut, skipped } = this
     return {
       dryRun: true,
       count: this.#count,
@@ -42,7 +40,6 @@ export class DryRunSummary {
       badRows,
       leftOut,
       skipped,
-      late,
       firstEvents: this.#first.map(fieldsOf),
     }
   }
@@ -56,8 +53,6 @@ export class DryRunSummary {
         (this.#earliest === undefined ? '' : period),
       this.skipped > 0 && `It would skip ${plural(this.skipped, 'event')} that the log already has`,
       !!this.leftOut && `It would leave out ${plural(this.leftOut, 'bad row')}`,
-      this.late > 0 &&
-        `${plural(this.late, 'event')} would get a later time, because ids always increase. To keep all times, use a new log and --sort`,
       'This was a dry run, so nothing is stored',
     ].filter((line) => line !== false)
   }

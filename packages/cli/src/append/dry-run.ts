@@ -1,6 +1,6 @@
 /** Reads and checks an input as `append` or `import` would, and stores nothing. */
 import type { EventLogApi } from '@goethe/core'
-import { type ImportPlan, type InputError, isLate, lastIdOf } from '@goethe/input'
+import type { ImportPlan, InputError } from '@goethe/input'
 import { type LogCommandOptions, isJson } from '../opening/log-command.js'
 import { placeOf } from '../opening/log-place.js'
 import { isVacant, withLog } from '../opening/open-log.js'
@@ -53,7 +53,6 @@ async function check(
   const listed: InputError[] = []
   const leftOut = await leftOutRowsOf(shell, source, log)
   let hasSkippable = false
-  let lastId = log === undefined ? 0n : await lastIdOf(log)
   try {
     await readEvents(shell, source, {
       title: 'Checking',
@@ -72,9 +71,6 @@ async function check(
           return
         }
         summary.add(event)
-        if (event.time === undefined) return
-        if (event.time > lastId) lastId = event.time
-        else if (isLate(event.time, lastId)) summary.late++
       },
     })
     await notes.lines((await plan?.end()) ?? [])

@@ -170,7 +170,7 @@ describe('--skip-bad-rows', () => {
 
   test.for(['never,2', 'short', '2500-01-01,2'])('the error for %j names it', async (row) => {
     const input = lines('at,n', '2024-03-01,1', row)
-    for (const command of ['append a --dry-run', 'append a', 'import --topic b --allow-late']) {
+    for (const command of ['append a --dry-run', 'append a', 'import --topic b']) {
       expect(await goethe(`${command} ${table}`, input)).toMatchObject({
         code: 1,
         stderr: expect.stringContaining('pass --skip-bad-rows'),
@@ -209,7 +209,6 @@ describe('--skip-bad-rows', () => {
     ['joined rows with too many values', '2024-03-03,"3\n2024-03-04",4'],
     ['joined rows without a time', '"2024-03-03,3\n2024-03-04",4'],
     ['joined rows with a quoted delimiter', '"2024-03-03,3\n2024-03-04","4,5"'],
-    ['a time that goes back', '2024-03-01,3'],
   ])('it stops at %s, whose error does not propose it', async ([, damage]) => {
     const input = lines('at,n', '2024-03-02,2', damage!, '2024-03-05,5')
     const line = `import --topic a ${table} --delimiter ,`

@@ -1,6 +1,15 @@
 /** Appends the events of `goethe import`, and says how to continue if that stops. */
 import type { EventLogApi } from '@goethe/core'
-import { BatchAppender, type EventOptions, ImportPlan, InputError, lastIdOf } from '@goethe/input'
+import {
+  BatchAppender,
+  type EventOptions,
+  ImportPlan,
+  InputError,
+  type InputEvent,
+  RepeatedRowError,
+  lastIdOf,
+  withOwnTimes,
+} from '@goethe/input'
 import type { Command } from 'commander'
 import { commandLinesOf } from '../arguments/command-line.js'
 import { endingOf } from '../ending.js'
@@ -19,14 +28,14 @@ export interface PlanOptions extends EventOptions {
   resume?: true
   resumeAfter?: bigint
   add?: true
-  allowLate?: true
   allowChanged?: true
 }
 
+type Planned = ReturnType<ImportPlan['expectationFor']>
+
 /** The options of an import that adds corrected rows after all others. */
-const lateRows = {
+const correctedRows = {
   add: true,
-  allowLate: true,
   resume: undefined,
   resumeAfter: undefined,
   allowChanged: undefined,
@@ -37,16 +46,13 @@ export function planOf(
   log: EventLogApi | undefined,
   { options, parser }: EventSource & { options: PlanOptions },
 ): ImportPlan {
-  const { resume = false, resumeAfter, add = false, allowLate = false, sort = false } = options
+  const { resume = false, resumeAfter, add = false, allowChanged, sort = false } = options
   return new ImportPlan(log, {
     resume,
     resumeAfter,
     add,
-    allowLate,
-    allowChanged: options.allowChanged ?? false,
-    sort,
-    comparesTimes: (options.timeFormat ?? options.timeZone) !== undefined,
-    comparesShiftedTimes: options.dataField !== undefined,
+    allowChanged,
+    hasTimeInPayload: options.timeField !== undefined && parser.storesWholeRecords,
     onNote: (note) => notes.line(note),
     // Sorted events come long after their rows were parsed.
     adviceOnOrder: () => (sort ? undefined : parser.adviceOnOrder),
@@ -62,28 +68,33 @@ export async function runImport(
   const { output, notes } = shell
   const { options, parser } = source
   const plan = planOf(shell, log, source)
-  const appender = new BatchAppender(log)
+  const appender = new BatchAppender(withOwnTimes(log))
   const refused = new RefusedRows()
   const startId = options.resumeAfter ?? (options.resume ? 0n : await lastIdOf(log))
   // After a kill, nothing else would tell this import's events from the earlier ones of their topics.
-  let owesStartId = options.add === true && options.resumeAfter === undefined
+  let owesStartId = options.add === true && !options.resume && options.resumeAfter === undefined
   const leftOut = await leftOutRowsOf(shell, source, log)
+  const addLater = async (event: InputEvent, planned: Planned): Promise<void> => {
+    const sequence = await planned
+    if (sequence === undefined) return
+    if (owesStartId) {
+      await notes.deliver(
+        `If this import is interrupted, run it again with --resume-after ${startId}\n`,
+      )
+      owesStartId = false
+    }
+    await appender.add(event, sequence)
+  }
   try {
     await readEvents(shell, source, {
       title: 'Importing',
       log,
       leftOut,
-      add: async (event, place) => {
+      add: (event, place) => {
         refused.check(event, place)
-        const expect = await plan.expectationFor(event, place)
-        if (expect === undefined) return
-        if (owesStartId) {
-          await notes.deliver(
-            `If this import is interrupted, run it again with --resume-after ${startId}\n`,
-          )
-          owesStartId = false
-        }
-        await appender.add(event, expect)
+        const planned = plan.expectationFor(event, place)
+        const isReady = typeof planned === 'number' && !owesStartId
+        return isReady ? appender.add(event, planned) : addLater(event, planned)
       },
       onPause: (input) => {
         if (input.isPipe) appender.flush()
@@ -102,7 +113,8 @@ export async function runImport(
     } else if (count > 0 || exitCodeOf(error) === exitCode.outcomeUnknown) {
       const verb = endingOf(error) === undefined ? 'Fix the cause, then continue' : 'Continue'
       const hasPipe = (await Promise.all(source.files.map(isPipe))).includes(true)
-      const isPlain = startId === 0n && !options.add && options.resumeAfter === undefined
+      const isPlain =
+        options.resume ?? (startId === 0n && !options.add && options.resumeAfter === undefined)
       await notes.lines([
         ...(leftOut?.count ? [keepBadRowsNote] : []),
         `${plural(count, 'event')} appended. ${verb} with this command${hasPipe ? ', and give it the same input from its start' : ''}:`,
@@ -110,11 +122,19 @@ export async function runImport(
       ])
     } else await discardBadRows(leftOut, source)
     await notes.lines(refused.linesOn(error))
+    if (count > 0 && error instanceof RepeatedRowError) {
+      const advice =
+        'That command skips the rows that the log had before. To append them again, also give it --add'
+      throw new InputError(error.message, { advice })
+    }
     throw error
   } finally {
     leftOut?.files?.close()
   }
-  await tellBadRowFiles(shell, leftOut, command, (path) => ({ args: [path], changes: lateRows }))
+  await tellBadRowFiles(shell, leftOut, command, (path) => ({
+    args: [path],
+    changes: correctedRows,
+  }))
   const { skipped } = plan
   if (skipped > 0 && !isJson(options, output)) {
     await output.line(`${plural(skipped, 'event')} skipped: already imported`)

@@ -35,7 +35,8 @@ export interface EventSource {
 export interface EventSink {
   /** The title of the progress bar while a file is read, such as `Importing`. Default: no bar. */
   readonly title?: string
-  add(event: InputEvent, place: string): Promise<void>
+  /** Returns a promise only if the next event must wait. */
+  add(event: InputEvent, place: string): Promise<void> | undefined
   /** Called when `add` has got all that has arrived. In a pipe, the next line may take long to come. */
   onPause?(input: { isPipe: boolean }): void
   onFirstRecord?(record: InputRecord): void
@@ -98,6 +99,7 @@ async function readFile(
   const { log, leftOut } = sink
   let seen = 0
   let skipped = 0
+  const direction = new TimeDirection()
   // Where a bad row does not end the reading, the reader passes on long lines, and `eventOf` refuses them unparsed.
   const goesOn = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
   const limitOf = async (): Promise<number> =>
@@ -145,8 +147,11 @@ async function readFile(
           continue
         }
         const event = eventOf(record)
+        if (event === undefined) continue
+        if (event.time !== undefined) direction.add(event.time)
         try {
-          if (event !== undefined) await sink.add(event, record.place)
+          const adding = sink.add(event, record.place)
+          if (adding !== undefined) await adding
         } catch (error) {
           passBadRow(sink, error)
         }
@@ -159,6 +164,7 @@ async function readFile(
   } finally {
     progress?.stop()
   }
+  await shell.notes.lines(direction.notesOn(nameOfInput(file), options))
 }
 
 /** A time in the repeated hour depends on the rows above it, also on skipped ones. Those may be bad rows. */
@@ -176,29 +182,31 @@ async function readSorted(shell: Shell, source: Reading, sink: EventSink): Promi
   let progress: Progress | undefined
   try {
     for (const file of source.files) {
-      const direction = new TimeDirection()
-      const add = async (event: InputEvent, place: string): Promise<void> => {
-        await sorter.add(event, place)
-        direction.add(event.time!)
-      }
       await readFile(shell, file, source, {
         ...sink,
         ...(sink.title && { title: 'Sorting' }),
-        add,
+        add: (event, place) => sorter.add(event, place),
       })
-      await shell.notes.lines(direction.notesOn(nameOfInput(file), newestFirst))
     }
     checkLeftOut(source.options.leftOut, sink.leftOut)
     const title = sink.title ?? 'Appending'
     progress = new Progress(shell, { title, unit: 'events', total: sorter.count })
     let seen = 0
     for await (const { event, place } of sorter.sorted(shell.signal)) {
-      if (++seen > skip) await sink.add(event, place).catch((error) => passBadRow(sink, error))
+      if (++seen > skip) await passSorted(sink, event, place)
       if (seen % eventsPerUpdate === 0) progress.update(seen)
     }
   } finally {
     progress?.stop()
     await sorter.close()
+  }
+}
+
+async function passSorted(sink: EventSink, event: InputEvent, place: string): Promise<void> {
+  try {
+    await sink.add(event, place)
+  } catch (error) {
+    passBadRow(sink, error)
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * Accounts for the rows that --skip-bad-rows leaves out. The choice never depends on the log's events, so a command that
- * continues an interrupted one leaves out the same rows. A time that goes back needs --sort or --allow-late instead.
+ * continues an interrupted one leaves out the same rows.
  */
 import type { InputError, InputEvent } from '@goethe/input'
 import { Failure } from '../output/failure.js'

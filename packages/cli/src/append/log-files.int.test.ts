@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { openStore } from '@goethe/server'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { printedCommand } from '../../tests-support/interrupted-imports.js'
 import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
@@ -63,7 +64,7 @@ describe.each([
       (await goethe(`import --topic a ${without} --dry-run`, inputOf(halfHours))).stderr,
     ).toContain(missing)
     const { stdout } = await goethe(`import --topic a ${line} --dry-run`, inputOf(halfHours))
-    expect(JSON.parse(stdout)).toMatchObject({ count: 6, badRows: 0, late: 0 })
+    expect(JSON.parse(stdout)).toMatchObject({ count: 6, badRows: 0 })
   })
 
   test.for([
@@ -93,10 +94,16 @@ describe('the repeated hour', () => {
 
   test('the error names the option with which the import continues', async () => {
     expect((await load(halfHours)).stderr).toMatch(
-      /goethe: Line 5 .*\n.* pass --repeated-hour order\n$/,
+      /goethe: Line 5 .*\n.* pass --repeated-hour order\. .*--sort\n$/,
     )
     await load(halfHours, '--resume --repeated-hour order')
     expect(await clocks()).toBe(halfHoursInUtc)
+  })
+
+  test('an input that is not sorted, or that is sorted first, gets the earlier instants', async () => {
+    expect(await load(night('03:00 01:30 02:30 02:00'))).toMatchObject({ code: 0 })
+    expect(await load(night('02:40 02:10'), '--sort')).toMatchObject({ code: 0 })
+    expect(await clocks()).toBe('02:00 23:30 00:30 00:00 00:10 00:40')
   })
 
   test.for([
@@ -179,15 +186,11 @@ describe('--resume', () => {
       ),
     )
 
-  test.for([
-    ['', 0],
-    [' --allow-late', 0],
-    [' --data-field name', 1],
-  ] as const)('notices a missing zone with%s', async ([more, code]) => {
+  test.for(['', ' --data-field name'])('notices a missing zone with%s', async (more) => {
     await load(`--time-field at --time-zone -05:00${more}`, '1,Ann', '2,Bob')
     const result = await load(`--time-field at --resume${more}`, '1,Ann', '2,Bob', '3,Cy')
     expect(result.stderr.match(/Pass the same --time-format and --time-zone/g)).toHaveLength(1)
-    expect(result.code).toBe(code)
+    expect(result.code).toBe(1)
   })
 
   test.for(['', ' --time-field at'])(
@@ -206,16 +209,25 @@ describe('--resume', () => {
     },
   )
 
-  test('with --data-field takes its own input after a late event', async () => {
-    const fields = '--time-field at --data-field name'
-    await goethe('append b --time-field at', '{"at":"2024-03-02"}')
-    await load(`${fields} --allow-late`, '1,Ann', '3,Bob')
-    expect(await load(`${fields} --resume`, '1,Ann', '3,Bob', '4,Cy')).toMatchObject({ code: 0 })
-    expect(await load(`${fields} --resume --allow-late`, '1,Ann', '3,Bob', '4,Cy')).toMatchObject({
-      stderr: '',
-    })
-    expect((await stored('payload')).slice(1)).toEqual(['Ann', 'Bob', 'Cy'])
-  })
+  test.for([
+    ['', '{"at":"2024-03-01","name":"Ann"}'],
+    [' --data-field name', 'Ann'],
+  ] as const)(
+    'with%s takes a row that 0.13 has given the next free id',
+    async ([more, payload]) => {
+      const log = await openStore(place[1]!)
+      const { lastId } = await log.append('b', 'later', { time: '2024-03-02' })
+      await log.append('a', payload, { time: lastId + 1n })
+      await log.close()
+      const options = `--time-field at --resume${more}`
+      if (more !== '') {
+        expect((await load(options, '1,Ann', '3,Bob')).stderr).toContain('--allow-changed')
+        await load(`${options} --allow-changed`, '1,Ann', '3,Bob')
+      }
+      expect(await load(options, '1,Ann', '3,Bob', '4,Cy')).toMatchObject({ code: 0, stderr: '' })
+      expect(await stored('topic')).toEqual(['b', 'a', 'a', 'a'])
+    },
+  )
 
   test.for([
     ['--resume', '1,gone 2,Bob 3,Cy'],
@@ -237,8 +249,6 @@ describe('--resume', () => {
   test.for([
     ['--resume', '2,Bob 3,Cy 4,Di 5,Ed'],
     ['--resume', '7,Ed'],
-    ['--resume --time-field at', '2,Bob 3,Cy 4,Di 5,Ed'],
-    ['--resume --time-field at', '1,Ann 2,Bob 4,Di'],
   ])('%s --allow-changed refuses the shifted rows %s', async ([options, rows]) => {
     await load(options!, '1,Ann', '2,Bob', '3,Cy')
     const { code, stderr } = await load(`${options} --allow-changed`, ...rows!.split(' '))
@@ -246,9 +256,19 @@ describe('--resume', () => {
     expect([code, (await stored('id')).length]).toEqual([1, 3])
   })
 
-  test('proposes to add an input that begins after the last event', async () => {
-    await load('--time-field at', '1,Ann')
-    expect((await load('--time-field at --resume', '2,Bob')).stderr).toContain('whole input')
+  test.for(['2,Bob 3,Cy 4,Di', '1,Ann 2,Bob 4,Di', '4,Di'])(
+    'finds the new one among the rows %s by their times',
+    async (rows) => {
+      await load('--time-field at', '1,Ann', '2,Bob', '3,Cy')
+      await load('--time-field at --resume', ...rows.split(' '))
+      expect(await stored('sequence')).toEqual([1, 2, 3, 4])
+    },
+  )
+
+  test('skips an edited row between two that are the same', async () => {
+    await load('--time-field at', '1,Ann', '2,Bob', '3,Cy')
+    const { stdout } = await load('--time-field at --resume', '1,Ann', '2,gone', '3,Cy', '4,Di')
+    expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 3 })
   })
 })
 

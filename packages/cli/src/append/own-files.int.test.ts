@@ -1,14 +1,9 @@
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-// The owner of a shared directory would load this within the deadline of a call.
-import '@goethe/server'
-import { openSharedLog } from '@goethe/shared'
-import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
-import { TestServer, memoryLog } from '../../../client/tests-support/test-server.js'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { onlyInAll } from '../../../core/tests-support/all-tests.js'
-import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
-import { useDatabase } from '../../../postgres/tests-support/test-database.js'
+import { describeEachLog } from '../../tests-support/each-log.js'
 import { printedCommand } from '../../tests-support/interrupted-imports.js'
 import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
@@ -31,35 +26,11 @@ const sales = 'import --delimiter , --topic sales --time-field day --tag-field c
 const table = (month: number, ...days: (number | string)[]): string =>
   ['day,cents', ...days.map((day) => `2024-0${month}-0${day},${day}`), ''].join('\n')
 
-describe('in a directory', () => {
-  testOnEachLog()
-})
-
-describe('in a shared directory', () => {
-  beforeEach(async () => {
-    const log = await openSharedLog(place[1]!, { durability: 'os' })
-    return () => log.close()
-  })
-  testOnEachLog()
-})
-
-describe('on a server', () => {
-  beforeEach(async () => {
-    const log = await memoryLog()
-    const server = await TestServer.start(log)
-    place = ['--server', server.address]
-    onTestFinished(() => server.stop().then(() => log.close()))
-  })
-  testOnEachLog()
-})
-
-describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
-  const database = useDatabase()
-  beforeEach(() => {
-    place = ['--postgres', database.server.address, '--postgres-schema', database.newSchema()]
-  })
-  testOnEachLog()
-})
+describeEachLog(
+  () => folder,
+  (options) => (place = options),
+  testOnEachLog,
+)
 
 function testOnEachLog(): void {
   test.for(['append', 'import --topic'])(
@@ -91,15 +62,11 @@ function testOnEachLog(): void {
     expect(await stored('tags')).toEqual([4, 5, 6, 7].map((day) => [`cents:${day}`]))
   })
 
-  test('an import refuses times before a deleted event, also in a dry run', async () => {
+  test('an import keeps times before a deleted event', async () => {
     await goethe('append trial Faust')
     await goethe('delete trial --yes')
-    for (const line of [sales, `${sales} --dry-run`]) {
-      const { code, stderr } = await goethe(line, table(1, 1))
-      expect(stderr).toMatch(/Line 2 .*a new log.*--allow-late/s)
-      expect(code).toBe(1)
-    }
-    expect(await stored('time')).toEqual([])
+    expect(await goethe(sales, table(1, 1))).toMatchObject({ code: 0, stderr: '' })
+    expect(await stored('time')).toEqual(['2024-01-01T00:00:00.000Z'])
   })
 
   test.for([
@@ -117,13 +84,15 @@ function testOnEachLog(): void {
 describe('--resume', () => {
   beforeEach(async () => void (await goethe(sales, table(2, 2, 3, 5, 6))))
 
-  test.for([table(1, 2), table(3, 2), table(2, 2, 4), table(2, 1, 3, 5, 6, 7)])(
-    'refuses the other input %j',
-    async (other) => {
-      expect((await goethe(`${sales} --resume`, other)).stderr).toContain('not the input')
-      expect(await stored('sequence')).toHaveLength(4)
-    },
-  )
+  test.for([
+    [table(1, 2), 1],
+    [table(3, 2), 1],
+    [table(2, 2, 4), 1],
+    [table(2, 1, 3, 5, 6, 7), 2],
+  ] as const)('takes only the new rows of the other input %j', async ([other, count]) => {
+    expect(JSON.parse((await goethe(`${sales} --resume`, other)).stdout)).toMatchObject({ count })
+    expect(await stored('sequence')).toHaveLength(4 + count)
+  })
 
   test.for([
     'trim sales --before seq:3 --yes',
@@ -132,10 +101,18 @@ describe('--resume', () => {
     'redact sales --tag cents:6 --reason asked --yes',
   ])('tells the inputs apart after %s', async (removal) => {
     expect(await goethe(removal)).toMatchObject({ code: 0 })
-    expect(await goethe(`${sales} --resume`, table(3, 2))).toMatchObject({ code: 1 })
     const { stdout, stderr } = await goethe(`${sales} --resume`, table(2, 2, 3, 5, 6, 7))
     expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 4 })
     expect(stderr.includes('could not compare')).toBe(removal.includes('2025'))
+    const other = await goethe(`${sales} --resume`, table(3, 2))
+    expect(JSON.parse(other.stdout)).toMatchObject({ count: 1, skipped: 0 })
+  })
+
+  test('is needed after a trim of the first rows', async () => {
+    await goethe('trim sales --before seq:3 --yes')
+    expect((await goethe(sales, table(2, 2, 3, 5, 6))).stderr).toContain(
+      'Line 2 of standard input is already',
+    )
   })
 
   test.for(['Asia/Tokyo', 'America/Lima'])('refuses the other zone %s', async (zone) => {
@@ -146,8 +123,8 @@ describe('--resume', () => {
     expect(stderr).toContain('Pass the same --time-format and --time-zone')
   })
 
-  test('continues after a late event, also without --allow-late', async () => {
-    await goethe(`${sales} --resume --allow-late`, table(2, 2, 3, 5, 6, 4))
+  test('continues after a late event', async () => {
+    await goethe(`${sales} --resume`, table(2, 2, 3, 5, 6, 4))
     const { stdout } = await goethe(`${sales} --resume`, table(2, 2, 3, 5, 6, 4, 7))
     expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 5 })
   })
@@ -163,21 +140,20 @@ describe('--resume', () => {
     expect(JSON.parse((await copy()).stdout)).toMatchObject({ count: 1, skipped: 4 })
   })
 
-  test('refuses times before an event that came in the meantime', async () => {
+  test('keeps times before an event that came in the meantime', async () => {
     await goethe('append other Faust')
-    expect((await goethe(`${sales} --resume`, table(2, 2, 3, 5, 6, 7))).stderr).toContain(
-      '--allow-late',
-    )
+    await goethe(`${sales} --resume`, table(2, 2, 3, 5, 6, 7))
+    expect((await stored('time')).at(-1)).toBe('2024-02-07T00:00:00.000Z')
   })
 })
 
 test('a dry run lists the first 20 bad rows in their order, and creates no directory', async () => {
   const input = `${table(1, 2, 1)}${'short\nnever,1\n'.repeat(11)}2400-01-01,1\n2024-01-03,3\n`
   const { code, stdout, stderr } = await goethe(`${sales} --dry-run --text`, input)
-  expect(stderr.match(/Line \d+/g)).toEqual(Array.from({ length: 20 }, (_, at) => `Line ${at + 3}`))
-  expect(stderr).toContain('24 bad rows')
+  expect(stderr.match(/Line \d+/g)).toEqual(Array.from({ length: 20 }, (_, at) => `Line ${at + 4}`))
+  expect(stderr).toContain('23 bad rows')
   expect(stdout).toContain('2024-01-02T00:00:00.000Z sales [cents:2] {"day":"2024-01-02"')
-  expect(stdout).toContain('2 events to 1 topic, from 2024-01-02T00:00:00.000Z to 2024-01-03')
+  expect(stdout).toContain('3 events to 1 topic, from 2024-01-01T00:00:00.000Z to 2024-01-03')
   expect([code, existsSync(place[1]!)]).toEqual([1, false])
 })
 

@@ -46,12 +46,14 @@ test.for(['a3 a2 a1', 'a2 b2', 'a2 b2 a1 a3'])('--sort has no note for %s', asyn
   })
 })
 
-test.for(['append', 'import'])('%s names --sort only where it is missing', async (command) => {
-  expect((await goethe([command, ...fields], lines('a3 a1'))).stderr).toContain('with --sort')
-  const { stderr } = await goethe([command, ...fields, '--sort'], lines('b2'))
-  expect(stderr).toContain('ids always increase')
-  expect(stderr).not.toContain('--sort')
-})
+test.for(['append', 'import'])(
+  '%s has a note only for an input that runs backwards',
+  async (command) => {
+    expect((await goethe([command, ...fields], lines('a3 a1'))).stderr).toContain('--newest-first')
+    expect(await goethe([command, ...fields], lines('b2 b4 b1'))).toMatchObject({ stderr: '' })
+    expect(await stored()).toBe('a3 a1 b2 b4 b1')
+  },
+)
 
 test.for(['append', 'import'])('%s --sort stores nothing of a faulty input', async (command) => {
   const { stderr } = await goethe([command, ...fields, '--sort'], `${lines('a3')}{"topic":"a"}`)
@@ -75,11 +77,10 @@ test.for([
   expect(await stored()).toBe('a1 b2 a2 a4')
 })
 
-test('a sorted import does not continue an unsorted one', async () => {
-  await goethe(['import', ...fields], lines('a1 a5 b3'))
-  const { stderr } = await goethe(['import', ...fields, '--sort', '--resume'], lines('a1 a5 b3'))
-  expect(stderr).toMatch(/Line 3 of standard input.*Import into a new log/s)
-  expect(await stored()).toBe('a1 a5')
+test('a sorted import continues an unsorted one', async () => {
+  await goethe(['import', ...fields], lines('a5 a1'))
+  await goethe(['import', ...fields, '--sort', '--resume'], lines('a5 a1 a3 a2'))
+  expect(await stored()).toBe('a5 a1 a2 a3')
 })
 
 test.for([

@@ -1,4 +1,4 @@
-/** Notices an input that has equal times and runs the other way than the options say, because those then end up reversed. */
+/** Notices an input that runs the other way than the options say, because its events then end up reversed in the log. */
 export class TimeDirection {
   #last: bigint | undefined
   #rises = false
@@ -14,7 +14,16 @@ export class TimeDirection {
     this.#last = time
   }
 
-  notesOn(name: string, newestFirst = false): string[] {
+  notesOn(
+    name: string,
+    { sort = false, newestFirst = false }: { sort?: boolean; newestFirst?: boolean },
+  ): string[] {
+    if (!sort) {
+      if (this.#rises || !this.#falls) return []
+      return [
+        `${name} has its newest event first. Each event keeps its time, but consumers get them in this order. With --newest-first, they get the oldest one first`,
+      ]
+    }
     if (!this.#repeats || this.#rises !== newestFirst || this.#falls === newestFirst) return []
     return [
       newestFirst

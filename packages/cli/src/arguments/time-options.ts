@@ -38,6 +38,6 @@ ahead. A time that they show twice means the earlier instant, unless you pass --
   order   the second pass of the hour begins where the time goes back; rows may share a time
   series  it also begins where a time repeats; for one row per topic and time, as in hourly readings
 
-With --sort, the command first reads the whole input, and then appends its events from the oldest to
-the newest. Events with the same time keep their order, unless you pass --newest-first. A large input
-goes through a temporary file.`
+Consumers get the events in the order of the input. With --sort, the command first reads the whole
+input, and then appends its events from the oldest to the newest. Events with the same time keep their
+order, unless you pass --newest-first. A large input goes through a temporary file.`

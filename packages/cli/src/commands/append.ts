@@ -11,7 +11,7 @@ import { refuseTagLists } from '../arguments/event-label.js'
 import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
 import { withEventOptions } from '../arguments/event-options.js'
 import { type AppendResult, runAppend } from '../append/append-run.js'
-import { countingLateEvents, tellAppended } from '../append/append-summary.js'
+import { tellAppended } from '../append/append-summary.js'
 import type { BadRowOptions } from '../append/bad-rows-run.js'
 import { dryRun } from '../append/dry-run.js'
 import type { EventSource } from '../append/input-events.js'
@@ -116,7 +116,7 @@ export function appendCommand(shell: Shell): Command {
         ? (log) => runAppend(shell, log, source, command)
         : appendTogether(shell, topic, payloads, options)
       await withLog(shell, options, { create: true }, async (log) => {
-        const { leftOut, ...appended } = await countingLateEvents(() => append(log))
+        const { leftOut, ...appended } = await append(log)
         await tellAppended(shell, appended, options, { leftOut })
       })
     })
@@ -127,9 +127,9 @@ export function appendCommand(shell: Shell): Command {
 reads it, so endless pipes work. For a table in such a pipe, pass --delimiter.`,
       inputHelp,
       `A field is a name, or a path such as data.created. Topic names cannot contain a colon, so it is
-escaped: the topic of the source https://example.com is https%3A//example.com. Ids always increase:
-an event that is older than the last event of the log gets the next free id. To append whole archives,
-use goethe import.
+escaped: the topic of the source https://example.com is https%3A//example.com. With --time-field, each
+event keeps its time, in any order. For a whole archive, use goethe import, which can continue after a
+kill, and refuses to append a row twice.
 
 ${timeHelp}
 
@@ -259,7 +259,7 @@ function appendTogether(
     const events = payloads.map((payload) => eventToAppend(payload, attributes))
     const receipt = await log.append(topic, events, conditions)
     const topics = new Set([topic])
-    return { count: receipt.count, topics, first: receipt, last: receipt, late: 0 }
+    return { count: receipt.count, topics, first: receipt, last: receipt }
   }
 }
 

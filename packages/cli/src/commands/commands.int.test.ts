@@ -105,14 +105,6 @@ describe('append', () => {
     expect(stderr).toContain('write it as "https%3A//example.com/a"')
   })
 
-  test('an event that cannot keep its time is reported on standard error', async () => {
-    await goethe(['append', 'a', 'now'])
-    const input = '{"at":"2024-01-05"}'
-    const { code, stdout, stderr } = await goethe(['append', 'a', '--time-field', 'at'], { input })
-    expect([code, JSON.parse(stdout)]).toMatchObject([0, { late: 1 }])
-    expect(stderr).toContain('1 event did not get the time of its field')
-  })
-
   test('a file beyond the largest event is refused by its size', async () => {
     const file = join(folder, 'large')
     await writeFile(file, '')

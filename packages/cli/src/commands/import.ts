@@ -1,6 +1,5 @@
 import { type EventOptions, EventParser } from '@goethe/input'
 import { type Command, Option } from 'commander'
-import { countingLateEvents } from '../append/append-summary.js'
 import { dryRun } from '../append/dry-run.js'
 import { type PlanOptions, planOf, runImport } from '../append/import-run.js'
 import { parseEventId } from '../arguments/event-id.js'
@@ -18,10 +17,11 @@ import { type AttributeOptions, attributesOfOptions } from '../arguments/attribu
 interface Options extends LogCommandOptions, EventOptions, AttributeOptions, PlanOptions {
   topic?: string
   dryRun?: true
+  allowLate?: true
 }
 
 const plainTextHelp = `Lines of plain text need a program that puts the time into a field. For an access log:
-  jq -Rc '{line: ., time: split("[")[1][:26]}' access.log | goethe import --topic web --sort \\
+  jq -Rc '{line: ., time: split("[")[1][:26]}' access.log | goethe import --topic web \\
     --time-field time --time-format '%d/%b/%Y:%H:%M:%S %z' --data-field line --data-as-text
 For syslog, whose times have no year and no zone (import each year by itself):
   jq -Rc '{line: ., time: ("2024 " + .[:15])}' syslog | goethe import --topic system \\
@@ -30,11 +30,7 @@ For syslog, whose times have no year and no zone (import each year by itself):
 
 export function importCommand(shell: Shell): Command {
   const command = logCommand('import', 'Append archived events with their original times.')
-    .argument(
-      '[file...]',
-      'files, oldest events first unless you pass --sort; - is standard input',
-      ['-'],
-    )
+    .argument('[file...]', 'files, with events in any order; - is standard input', ['-'])
     .option('--topic <topic>', 'topic of all events, or of events without a topic field')
     .option('--topic-field <field>', 'JSON field that holds the topic, or a path: data.source')
     .option('--resume', 'continue an interrupted import: skip events that are already imported')
@@ -42,22 +38,21 @@ export function importCommand(shell: Shell): Command {
       new Option(
         '--resume-after <id>',
         'like --resume, if the log had other events up to this id; the import prints it',
-      )
-        .argParser(parseEventId)
-        .conflicts('resume'),
+      ).argParser(parseEventId),
     )
-    .addOption(
-      new Option('--add', 'append to topics that already have other events').conflicts('resume'),
-    )
-    .option(
-      '--allow-late',
-      'accept events that are older than the last event; they get the next free id',
-    )
+    .option('--add', 'append the rows even if their topics may have them already')
+    .addOption(new Option('--allow-late').hideHelp())
     .option(
       '--allow-changed',
       'with --resume or --resume-after: accept imported rows that their source has edited since',
     )
     .action(async (files: string[], options: Options) => {
+      if (options.allowLate) {
+        throw new Failure('There is no option --allow-late, because each event keeps its time', {
+          advice: 'Leave it out',
+          exitCode: exitCode.wrongUsage,
+        })
+      }
       if (options.allowChanged && !options.resume && options.resumeAfter === undefined) {
         throw new Failure('--allow-changed needs --resume or --resume-after', {
           exitCode: exitCode.wrongUsage,
@@ -71,16 +66,17 @@ export function importCommand(shell: Shell): Command {
       })
       const source = { files, parser, options }
       if (options.dryRun) return dryRun(shell, source, (log) => planOf(shell, log, source))
-      await withLog(shell, options, { create: true }, (log) => {
-        return countingLateEvents(() => runImport(shell, log, source, command))
-      })
+      await withLog(shell, options, { create: true }, (log) =>
+        runImport(shell, log, source, command),
+      )
     })
   withInputOptions(withEventOptions(withTimeOptions(command)))
   return withManual(command, {
     details: [
       `Without --topic, --topic-field and --time-field, the command reads the output of goethe export and
-restores the topics, ids, types, tags, metadata and payloads. With --format events, --topic puts all of
-them into another topic. Otherwise, each whole line becomes a payload, or the field of --data-field.`,
+restores the topics, times, types, tags, metadata and payloads. A new log also gets the same ids, up to
+the first event that had arrived out of order. With --format events, --topic puts all events into
+another topic. Otherwise, each whole line becomes a payload, or the field of --data-field.`,
       inputHelp,
       plainTextHelp,
       `Topic names cannot contain a colon, so it is escaped: the topic of the source https://example.com is
@@ -88,15 +84,16 @@ https%3A//example.com. Two sources never share a topic.
 
 ${timeHelp}
 
-Ids are times and always increase in the whole log, even after a trim or a deletion. Therefore, import
-into a new log or into one whose last event is older, and pass --sort if the lines are not in order.
+Each event keeps its time, also in a log that is in use. The command stops at a row that its topic
+already has, with the same time and content. To continue an interrupted import, or to import the new
+rows of a file that has grown, pass --resume, which skips such rows. An import with --add prints a
+--resume-after to pass instead.
 
-An interrupted import has appended the first events of its input and no others. To continue, run the
-same command with --resume. An import with --add prints a --resume-after to pass instead. To detect a
-wrong file, the command compares the first and the last skipped event of each topic with the log. With
---allow-changed, only the last one must be the same, or have the same time; the log keeps its old
-version of an edited row. If another process appends to one of these topics, the import stops with
-exit code 4.`,
+A resumed import stops if a row seems to be stored in another form. If the source has edited it, pass
+--allow-changed: the log keeps its old version. If it is another event, pass --resume --add.
+
+Rows without a time are known only by their position. So they need --add if their topic has events,
+and the import stops with exit code 4 if another process appends to it.`,
     ],
     examples: [
       [
@@ -112,7 +109,7 @@ exit code 4.`,
         'check a table with local times, and store nothing',
       ],
       [
-        'goethe import trades.csv --topic trades --time-field Date --sort --bad-rows-file bad.csv',
+        'goethe import trades.csv --topic trades --time-field Date --bad-rows-file bad.csv',
         'import the good rows, and write the bad ones to a file',
       ],
       [
@@ -120,7 +117,7 @@ exit code 4.`,
         'import two files',
       ],
       [
-        'goethe import trail.json.gz --array-field Records --topic trail --time-field eventTime --sort',
+        'goethe import trail.json.gz --array-field Records --topic trail --time-field eventTime',
         'import the elements of an array within an object',
       ],
       [

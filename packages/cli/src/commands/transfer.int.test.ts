@@ -66,16 +66,6 @@ describe('import', () => {
     expect(stderr).toContain('this is not the input of the interrupted import')
   })
 
-  test('a time that goes back is refused with its line, or accepted with --allow-late', async () => {
-    const input = [lines[1], lines[2999], lines[0]].join('\n')
-    const refused = await goethe(['import', ...fields], { input })
-    expect(refused.code).toBe(1)
-    expect(refused.stderr).toContain('Line 3 of standard input has the time 2011-03-02')
-    const taken = await goethe(['import', ...fields, '--allow-late', '--resume'], { input })
-    expect(taken.code).toBe(0)
-    expect(JSON.parse(taken.stdout)).toMatchObject({ late: 1 })
-  })
-
   test('an error names its line', async () => {
     const input = `${lines[0]}\n${lines[1]}\nno JSON\n`
     const { code, stderr } = await goethe(['import', ...fields], { input })

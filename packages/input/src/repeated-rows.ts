@@ -1,0 +1,48 @@
+/** Keeps an import without options from doubling the rows of an earlier one. */
+import type { EventLogApi, TopicDescription } from '@goethe/core'
+import type { ComparisonOptions } from './imported-events.js'
+import { InputError } from './input-error.js'
+import type { InputEvent } from './new-event.js'
+import { hasSamePayload, millisecondOf } from './row-content.js'
+import { zoneShiftMsMax } from './row-difference.js'
+import { StoredRows } from './stored-rows.js'
+
+/** An import without options has come to a row that the log has. */
+export class RepeatedRowError extends InputError {}
+
+/** Returns a function that takes the rows of a topic with events, and throws for the first one that the topic has. */
+export function refusingRepeats(
+  log: EventLogApi,
+  stored: TopicDescription,
+  { hasTimeInPayload = false }: ComparisonOptions,
+): (row: InputEvent, place: string) => Promise<false> {
+  const rows = new StoredRows(log, stored, 0n)
+  let isFirst = true
+
+  /** An earlier import may have had other options, or a trim may have removed its first rows. */
+  const findFirst = async (row: InputEvent, timeMs: number): Promise<number | undefined> => {
+    const isSame = (event: Pick<InputEvent, 'payload'>): boolean => hasSamePayload(row, event)
+    if (stored.first?.sequence !== 1 && stored.createdAt.getTime() === timeMs) return 1
+    // A release up to 0.13 may have given the row any later time.
+    const start = hasTimeInPayload ? await log.seek(stored.topic, 'start') : undefined
+    if (start !== undefined && isSame(start)) return start.sequence
+    return (await rows.findNear(timeMs, hasTimeInPayload ? zoneShiftMsMax : 0, isSame))?.sequence
+  }
+
+  return async (row, place) => {
+    if (row.time === undefined) return false
+    const timeMs = millisecondOf(row.time)
+    const sequence =
+      (await rows.take(row, timeMs)) ?? (isFirst ? await findFirst(row, timeMs) : undefined)
+    isFirst = false
+    if (sequence === undefined) return false
+    throw new RepeatedRowError(
+      `${place} is already imported, as event #${sequence} of ${stored.topic}`,
+      {
+        advice:
+          'To continue an interrupted import, pass --resume, which skips the rows that the log has. To append them again, pass --add',
+        concernsAllRows: true,
+      },
+    )
+  }
+}
