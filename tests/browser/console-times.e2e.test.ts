@@ -218,6 +218,55 @@ describe.skipIf(!hasChromium)('times in the console', () => {
     expect(await page.evaluate('labels')).toContain('0')
   })
 
+  test('events out of order are at their times, and the dialogs go by the order of the log', async () => {
+    await log.append('payments', 'live')
+    const at = (second: number): Date => new Date(Date.UTC(2025, 4, 1, 0, 0, second))
+    // The seconds 1 to 150 arrive as 2, 4, … 150, 1, 3, … 149.
+    const seconds = range(1, 150).map(Number)
+    await log.appendAll(
+      [0, 1]
+        .flatMap((rest) => seconds.filter((second) => second % 2 === rest))
+        .map((second) => ({ topic: 'late', payloads: String(second), time: at(second) })),
+    )
+    await log.cursor('late', 'scanner').seek(77)
+    await page.goto('#/topics/late?order=oldest')
+    await assertTexts('.preview').toEqual(range(1, 100))
+    await assertTexts('tr:first-child td.time').toEqual([
+      expect.stringMatching(/^2025-05-01 00:00:01received \d{4}-/),
+    ])
+    await assertTexts('figcaption').toEqual(['150 events, with a peak of 5 at 2025-05-01 00:00:05'])
+    await button('Later').click()
+    await assertTexts('.preview').toEqual(range(101, 150))
+    await button('Earlier').click()
+    await assertTexts('.preview').toEqual(range(1, 100))
+    const { id } = (await log.seek('late', 80))!
+    for (const [position, second] of [
+      ['2025-05-01T00:01:01.400Z', '61'],
+      ['cursor:scanner', '3'],
+      [String(id), '9'],
+    ]) {
+      await page.goto(`#/topics/late?at=${position}`)
+      await assertTexts('[aria-current] .preview').toEqual([second])
+    }
+    await page.goto('#/topics/late?from=seq:77&to=seq:3&order=oldest')
+    await assertTexts('.preview').toEqual(range(3, 5))
+
+    await button('Trim').click()
+    await page.getByLabel('Remove events before').fill('2025-05-01 00:00:09')
+    await page
+      .getByText(/removes 4 events of 150, .* Older events that have arrived after/)
+      .waitFor()
+    await button('Remove').click()
+    await expect.poll(async () => (await log.describe('late')).count).toBe(146)
+    await page.goto('#/consumers')
+    await page
+      .getByRole('row', { name: /^scanner/ })
+      .getByRole('button', { name: 'Move' })
+      .click()
+    await page.getByLabel('Continue at').fill('2025-05-01 00:02')
+    await page.getByText(/that of 2025-05-01 00:00:10, received .* 72 events again/).waitFor()
+  })
+
   test('hidden tabs give up their streams, and catch up when they are shown', async () => {
     // Playwright keeps every tab visible.
     const setHidden = (tab: Page, isHidden: boolean) =>

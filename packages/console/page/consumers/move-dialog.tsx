@@ -5,9 +5,10 @@ import { plural } from '../parts/quantity.js'
 import { timeText, zone } from '../parts/time.js'
 import { typedPosition } from '../parts/typed-position.js'
 import { useAnswer } from '../parts/use-answer.js'
-import type { Cursor, StoredEvent } from '../server/answers.js'
+import type { Cursor, EventPage, StoredEvent } from '../server/answers.js'
 import { isOverSeveral } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
+import { receiptOf } from '../server/places.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 
@@ -23,12 +24,13 @@ export function MoveDialog({ cursor, onMoved, onClose }: MoveDialogProps): JSX.E
   const [to, setTo] = useState('')
   const position = typedPosition(to, zone.value)
   const hasPreview = !isOverSeveral(cursor) && may('read', topic)
-  const found = useAnswer<{ event: StoredEvent | null }>(
+  // A cursor goes by the order of the log, as a read from the position does.
+  const found = useAnswer<EventPage>(
     hasPreview && position !== ''
-      ? pathOf(['v1', 'topics', topic, 'seek'], { at: position })
+      ? pathOf(['v1', 'topics', topic, 'events'], { from: position, limit: 1 })
       : undefined,
   )
-  const event = found.result?.event
+  const event = found.result?.events[0]
   const move = async (): Promise<void> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'seek'])
     await call(path, { method: 'POST', body: { to: position } })
@@ -55,14 +57,21 @@ export function MoveDialog({ cursor, onMoved, onClose }: MoveDialogProps): JSX.E
       </label>
       <p role="status" class={event ? 'warning' : ''}>
         {found.problem ??
-          (event ? effectOf(event, sequence) : 'The consumer continues with the nearest event.')}
+          (event
+            ? effectOf(event, sequence)
+            : found.result
+              ? 'The consumer continues at the end, with the next new event.'
+              : 'The consumer continues with the first event that has arrived from there on.')}
       </p>
     </Dialog>
   )
 }
 
-function effectOf({ sequence, time }: StoredEvent, handled: number): string {
-  const next = `The next event is that of ${timeText(time)}. `
+function effectOf(event: StoredEvent, handled: number): string {
+  const { sequence, time } = event
+  const received = receiptOf(event)
+  const receipt = received === undefined ? '' : `, received ${timeText(received)}`
+  const next = `The next event is that of ${timeText(time)}${receipt}. `
   if (sequence <= handled)
     return `${next}The consumer gets ${plural(handled - sequence + 1, 'event')} again.`
   const skipped = sequence - handled - 1

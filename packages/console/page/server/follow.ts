@@ -6,8 +6,8 @@ const retryMs = 1000
 
 interface Follower {
   readonly streamPath: (from: string) => string
-  /** The path of one page with the newest events since an id, the newest first. */
-  readonly newestPath: (since: string) => string
+  /** The path of one page with the newest events after an id, the newest first. */
+  readonly newestPath: (id: string) => string
   /** Gets the oldest event first. `isAfterGap` says that events before these were left out. */
   readonly onEvents: (events: readonly StoredEvent[], isAfterGap: boolean) => void
   readonly onProblem: (problem: string | undefined) => void
@@ -46,7 +46,7 @@ export async function follow(
         continue
       }
       if (wasHidden) {
-        const path = newestPath(idText(BigInt(lastId) + 1n))
+        const path = newestPath(idText(lastId))
         const { events, next } = await call<EventPage>(path, { signal: attempt.signal })
         take(events.toReversed(), next !== undefined)
         wasHidden = false

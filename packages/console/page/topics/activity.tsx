@@ -10,7 +10,7 @@ import { type ChartRange, useBars } from './use-bars.js'
 /** Events over time. Drag over the chart to choose a range, or click to go to a time. */
 export function Activity(range: ChartRange): JSX.Element {
   const { from, to } = route.use().query
-  const { bars: buckets, problem, barMs, isForcedToUtc } = useBars(range)
+  const { bars: buckets, problem, barMs = 0, isForcedToUtc } = useBars(range)
   const points = useMemo(
     () =>
       (buckets ?? []).map(({ start, count }) => ({ time: Date.parse(start) / 1000, value: count })),

@@ -1,53 +1,80 @@
-/** Turns a typed position into an id, which means the same in both orders and in all topics. */
-import { positionOfText } from '@goethe/core/internal'
+/** Turns a typed position into a place in the order of time, which means the same in both directions and in all topics. */
+import { futureTimeMsMax, isTimePosition, positionOfText } from '@goethe/core/internal'
+import type { Selector } from '../parts/selector.js'
 import type { EventPlace, LogStatus } from '../server/answers.js'
 import { type CursorList, cursorsPathOf } from '../server/cursors.js'
+import { idText, timeOfId } from '../server/ids.js'
 import { pathOf } from '../server/path.js'
+import { type Place, receiptOf } from '../server/places.js'
 import { type RequestOptions, call } from '../server/request.js'
 
 interface Boundary {
-  /** The events before the position have lower ids. */
-  readonly id: bigint
-  /** 'time' stands for a time or an id, and 'end' for the end or a sequence beyond it. */
+  /** The events before the position come before this place. */
+  readonly place: Place
+  /** The same as `since` or `until`, in UNIX nanoseconds. They cannot tell apart late events of one millisecond. */
+  readonly bound: bigint
+  /** 'end' stands for the end of the log, or a position beyond it. */
   readonly kind: 'time' | 'event' | 'end'
 }
 
-/** An error names the `field` of the form. */
+const nanosecondsPerMs = 1_000_000n
+
+/** A position in the log stands for the place of its next event. An error names the `field` of the form. */
 export async function boundaryOf(
   field: string,
   text: string,
-  topic: string | undefined,
+  { topic, prefix }: Selector,
   options: RequestOptions,
 ): Promise<Boundary> {
-  const parsed = positionOfText(text, BigInt(Date.now()) * 1_000_000n)
+  const parsed = positionOfText(text, BigInt(Date.now()) * nanosecondsPerMs)
   if ('expected' in parsed)
     throw new Error(`"${field}" is '${text}', but should be ${parsed.expected}`)
   const { value } = parsed
-  if (typeof value === 'bigint') return { id: value, kind: 'time' }
-  if (value === 'start') return { id: 0n, kind: 'event' }
-  if (typeof value === 'object' && 'after' in value)
-    return { id: BigInt(value.after) + 1n, kind: 'event' }
+  const seek = async (at: string): Promise<EventPlace | null> => {
+    const path = pathOf(['v1', 'seek'], { topic, prefix, at })
+    return (await call<{ event: EventPlace | null }>(path, options)).event
+  }
+  if (value === 'start') return { ...atTime(0n), kind: 'event' }
+  if (typeof value === 'bigint') {
+    const event = isTimePosition(text) ? null : await seek(text)
+    return event?.id === String(value) ? atEvent(event) : atTime(value)
+  }
   // Before the seek, so that an event which arrives meanwhile comes after the end.
-  const { lastId } = await call<LogStatus>('v1/status', options)
-  const end: Boundary = { id: BigInt(lastId) + 1n, kind: 'end' }
+  const end = atEnd(await call<LogStatus>('v1/status', options))
   if (value === 'end') return end
-  if (topic === undefined) {
+  let at = text
+  if (typeof value === 'object' && 'after' in value) at = `after:${idText(value.after)}`
+  else if (topic === undefined) {
     throw new Error(
       `"${field}" is '${text}', which is a position in one topic. Open that topic, or enter a time or an id`,
     )
-  }
-  // The server reads an unknown cursor as the start, which would hide a wrong name.
-  if (typeof value === 'object' && 'cursor' in value) {
-    const { cursors } = await call<CursorList>(
-      cursorsPathOf({ topic, consumer: value.cursor }),
-      options,
-    )
+  } else if (typeof value === 'object' && 'cursor' in value) {
+    // The server reads an unknown cursor as the start, which would hide a wrong name.
+    const path = cursorsPathOf({ topic, consumer: value.cursor })
+    const { cursors } = await call<CursorList>(path, options)
     const cursor = cursors.find((one) => one.topic === topic) ?? cursors[0]
     if (cursor === undefined)
       throw new Error(`"${field}" is '${text}', but this topic has no such cursor`)
-    return { id: BigInt(cursor.id) + 1n, kind: 'event' }
+    at = `after:${idText(cursor.id)}`
   }
-  const path = pathOf(['v1', 'topics', topic, 'seek'], { at: text })
-  const { event } = await call<{ event: EventPlace | null }>(path, options)
-  return event === null ? end : { id: BigInt(event.id), kind: 'event' }
+  const event = await seek(at)
+  return event === null ? end : atEvent(event)
+}
+
+function atTime(time: bigint): Boundary {
+  const id = time % nanosecondsPerMs === 0n ? '0' : String(time)
+  return { place: { id, time: timeOfId(String(time)) }, bound: time, kind: 'time' }
+}
+
+function atEvent(event: EventPlace): Boundary {
+  const isInOrder = receiptOf(event) === undefined
+  const bound = isInOrder ? BigInt(event.id) : BigInt(Date.parse(event.time)) * nanosecondsPerMs
+  return { place: event, bound, kind: 'event' }
+}
+
+function atEnd({ lastId }: LogStatus): Boundary {
+  const bound = BigInt(lastId) + 1n
+  // The time of an event may be a little ahead of its id.
+  const { place } = atTime(bound + BigInt(futureTimeMsMax + 1) * nanosecondsPerMs)
+  return { place, bound, kind: 'end' }
 }

@@ -29,6 +29,8 @@ export interface Period {
 export interface EventRead extends EventChoice, Period {
   /** Where the read begins within its period. */
   readonly start?: string | undefined
+  /** The id before which it ends. */
+  readonly end?: string | undefined
 }
 
 export function filterOf(selector: Selector, query: Readonly<Record<string, string>>): EventFilter {
@@ -50,7 +52,7 @@ function positionIn(text = ''): string | undefined {
 }
 
 export function eventsPath(read: EventRead, limit: number): string {
-  const { prefix, type, tags, since, until, start, order } = read
+  const { prefix, type, tags, since, until, start, end, order } = read
   const reverse = order === 'newest' || undefined
   return pathOf(partsOf(read), {
     prefix,
@@ -59,6 +61,7 @@ export function eventsPath(read: EventRead, limit: number): string {
     since,
     until,
     from: start,
+    to: end,
     reverse,
     limit,
   })

@@ -1,6 +1,7 @@
-/** Pages of events in both directions. A page ends at a boundary: an id that only the later events reach. */
+/** Pages of events by time, in both directions. A page ends at a boundary: a place that only the later events reach. */
+import { idOrTimeOfText } from '@goethe/core/internal'
 import type { StoredEvent } from '../server/answers.js'
-import { idText } from '../server/ids.js'
+import { type Place, placeAfter, startAt } from '../server/places.js'
 import type { RequestOptions } from '../server/request.js'
 import { boundaryOf } from './boundary.js'
 import type { EventRead } from './event-filter.js'
@@ -17,8 +18,8 @@ export type Side = 'above' | 'below'
 export interface Page {
   readonly events: readonly StoredEvent[]
   /** The boundaries to the neighbouring pages, if there are any. */
-  readonly above: string | undefined
-  readonly below: string | undefined
+  readonly above: Place | undefined
+  readonly below: Place | undefined
   readonly marked?: StoredEvent | undefined
   /** Why the marked event is not at the position. */
   readonly note?: string | undefined
@@ -28,15 +29,15 @@ export interface Page {
 export async function readPage(
   read: EventRead,
   side: Side,
-  boundary: string | undefined,
+  boundary: Place | undefined,
   options: RequestOptions,
   limit = pageSize,
 ): Promise<Page> {
   const isForwards = (read.order === 'oldest') === (side === 'below')
-  const start = boundary && (isForwards ? boundary : `before:${boundary}`)
+  const start = boundary && startAt(boundary, isForwards)
   const order = isForwards ? 'oldest' : 'newest'
-  const { events, searchedId } = await readTimeline({ ...read, start, order }, limit, options)
-  const end = searchedId && idText(BigInt(searchedId) + (isForwards ? 1n : 0n))
+  const { events, searched } = await readTimeline({ ...read, start, order }, limit, options)
+  const end = searched && (isForwards ? placeAfter(searched) : searched)
   return side === 'below'
     ? { events, above: boundary, below: end }
     : { events: events.toReversed(), above: end, below: boundary }
@@ -48,9 +49,9 @@ export async function readPageAt(
   at: string,
   options: RequestOptions,
 ): Promise<Page> {
-  const { id, kind } = await boundaryOf('Go to', at, read.topic, options)
+  const { place, bound, kind } = await boundaryOf('Go to', at, read, options)
   const nearest = async (side: Side, limit: number): Promise<Page> => {
-    let page = await readPage(read, side, idText(id), options, limit)
+    let page = await readPage(read, side, place, options, limit)
     // The dead letters of other topics may fill a whole read.
     while (page.events.length === 0 && page[side])
       page = await readPage(read, side, page[side], options)
@@ -62,14 +63,16 @@ export async function readPageAt(
   ])
   const neighbours = [upper.events.at(-1), lower.events[0]]
   const [earlier, later] = read.order === 'oldest' ? neighbours : neighbours.toReversed()
+  const distanceOf = ({ time }: Place): number =>
+    Math.abs(Date.parse(time) - Date.parse(place.time))
   const isEarlierCloser =
-    kind === 'time' && earlier && later && id - BigInt(earlier.id) < BigInt(later.id) - id
+    kind === 'time' && earlier && later && distanceOf(earlier) < distanceOf(later)
   return {
     events: [...upper.events, ...lower.events],
     above: upper.above,
     below: lower.below,
     marked: isEarlierCloser ? earlier : (later ?? earlier),
-    note: (await isOutside(read, id, options))
+    note: isOutside(read, bound)
       ? 'This position is outside the period between From and To. The nearest event within it is marked.'
       : later === undefined
         ? endNote(read, at)
@@ -77,13 +80,13 @@ export async function readPageAt(
   }
 }
 
-async function isOutside(
-  { topic, since, until }: EventRead,
-  id: bigint,
-  options: RequestOptions,
-): Promise<boolean> {
-  if (since !== undefined && id < (await boundaryOf('From', since, topic, options)).id) return true
-  return until !== undefined && id >= (await boundaryOf('To', until, topic, options)).id
+function isOutside({ since, until }: EventRead, time: bigint): boolean {
+  const now = BigInt(Date.now()) * 1_000_000n
+  const [low, high] = [since, until].map((text) => {
+    const parsed = idOrTimeOfText(text ?? '', now)
+    return 'value' in parsed ? parsed.value : undefined
+  })
+  return time < (low ?? 0n) || (high !== undefined && time >= high)
 }
 
 function endNote({ type, tags, until }: EventRead, at: string): string {

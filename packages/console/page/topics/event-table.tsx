@@ -4,6 +4,7 @@ import { OpeningRow } from '../parts/opening-row.js'
 import { linkTo } from '../parts/route.js'
 import { timeText, zone } from '../parts/time.js'
 import type { StoredEvent } from '../server/answers.js'
+import { receiptOf } from '../server/places.js'
 import { Labels } from './labels.js'
 import { EventDetails, Preview } from './payload.js'
 import { previewsOf } from './previews.js'
@@ -52,6 +53,7 @@ export function EventTable({ events, caption, topic, marked }: EventTableProps):
                 <button type="button" class="plain" aria-expanded={open === event.id}>
                   {timeText(event.time)}
                 </button>
+                <Receipt event={event} />
               </td>
               <td class={event.topic !== topic ? 'name' : 'number'}>
                 {event.topic !== topic ? (
@@ -81,4 +83,12 @@ export function EventTable({ events, caption, topic, marked }: EventTableProps):
       </tbody>
     </table>
   )
+}
+
+function Receipt({ event }: { event: StoredEvent }): JSX.Element | null {
+  const received = receiptOf(event)
+  if (received === undefined) return null
+  // The page shows whole seconds.
+  const text = timeText(received)
+  return text === timeText(event.time) ? null : <div class="quiet">received {text}</div>
 }

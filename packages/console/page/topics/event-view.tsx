@@ -6,7 +6,9 @@ import { changeQuery } from '../parts/route.js'
 import { zone } from '../parts/time.js'
 import { typedPosition } from '../parts/typed-position.js'
 import type { Answer } from '../parts/use-answer.js'
+import type { StoredEvent } from '../server/answers.js'
 import { idText } from '../server/ids.js'
+import { beginOfTime } from '../server/places.js'
 import { token } from '../server/token.js'
 import { curlCommand, goetheCommand, typeScriptCode } from './commands.js'
 import type { EventFilter, EventRead, Period } from './event-filter.js'
@@ -28,7 +30,11 @@ export function EventView({ filter, period }: EventViewProps): JSX.Element {
   useLayoutEffect(() => {
     if (from ?? to ?? at) setIsLive(false)
   }, [from, to, at])
-  const read = period.result && { ...filter, ...period.result }
+  const read = period.result && {
+    ...filter,
+    ...period.result,
+    since: period.result.since ?? beginOfTime,
+  }
   const pages = usePages(isLive ? undefined : read, at)
   const reload = (): void => {
     period.reload()
@@ -47,12 +53,18 @@ export function EventView({ filter, period }: EventViewProps): JSX.Element {
         >
           Live
         </button>
-        <CopyMenu read={read && { ...read, start: pages.start && idText(pages.start.id) }} />
+        <CopyMenu read={read && { ...read, start: pages.start && startOf(read, pages.start) }} />
       </div>
       <Problem text={period.problem} />
       {isLive ? <LiveEvents filter={filter} /> : <StoredEvents filter={filter} pages={pages} />}
     </section>
   )
+}
+
+/** A period can begin at the id of one of its events, but not at that of a dead letter from another topic. */
+function startOf({ topic, prefix = '' }: EventRead, event: StoredEvent): string {
+  const isOwn = topic === undefined ? event.topic.startsWith(prefix) : event.topic === topic
+  return isOwn ? idText(event.id) : event.time
 }
 
 /** Calls `onRepeat` if the user submits the filter that the address already has. */

@@ -1,4 +1,4 @@
-/** Bars that are narrower than the interval of the log's index. Sequences have no gaps, so they tell the counts. */
+/** Bars that are narrower than the interval of the log's index. */
 import type { EventPlace } from '../server/answers.js'
 
 export interface Bar {
@@ -22,24 +22,47 @@ export interface FineRange {
   /** Exclusive. */
   readonly endMs: number
   readonly widthMs: number
-  readonly lastSequence: number
 }
 
-/** `seek` finds the first event at or after a time. Empty bars at both ends give a single one its scale. */
+/** For events in order, whose sequences tell the counts. `seek` finds the first event at or after a time. */
 export async function fineBars(
-  { beginMs, endMs, widthMs, lastSequence }: FineRange,
+  range: FineRange & { readonly lastSequence: number },
   seek: (timeMs: number) => Promise<Omit<EventPlace, 'id'> | null>,
 ): Promise<Bar[]> {
-  const lastBar = Math.ceil(endMs / widthMs)
-  const firstBar = Math.min(Math.floor(beginMs / widthMs) - 1, lastBar - barsMin)
+  const { beginMs, endMs, widthMs, lastSequence } = range
   const bars: Bar[] = []
   let next = await seek(beginMs)
   const nextSequence = (): number => Math.min(next?.sequence ?? Infinity, lastSequence + 1)
-  for (let bar = firstBar; bar <= lastBar; bar++) {
+  for (const startMs of startsOf(range)) {
     const before = nextSequence()
-    const untilMs = Math.min((bar + 1) * widthMs, endMs)
+    const untilMs = Math.min(startMs + widthMs, endMs)
     if (next !== null && Date.parse(next.time) < untilMs) next = await seek(untilMs)
-    bars.push({ start: new Date(bar * widthMs).toISOString(), count: nextSequence() - before })
+    bars.push({ start: new Date(startMs).toISOString(), count: nextSequence() - before })
   }
   return bars
+}
+
+/** For events in any order. `count` counts those from one time to before another. */
+export function countedBars(
+  range: FineRange,
+  count: (from: string, to: string) => Promise<number>,
+): Promise<Bar[]> {
+  const { beginMs, endMs, widthMs } = range
+  return Promise.all(
+    startsOf(range).map(async (startMs) => {
+      const start = new Date(startMs).toISOString()
+      const isEmpty = startMs + widthMs <= beginMs || startMs >= endMs
+      return {
+        start,
+        count: isEmpty ? 0 : await count(start, new Date(startMs + widthMs).toISOString()),
+      }
+    }),
+  )
+}
+
+/** Empty bars at both ends give a single one its scale. */
+function startsOf({ beginMs, endMs, widthMs }: FineRange): number[] {
+  const lastBar = Math.ceil(endMs / widthMs)
+  const firstBar = Math.min(Math.floor(beginMs / widthMs) - 1, lastBar - barsMin)
+  return Array.from({ length: lastBar - firstBar + 1 }, (_, at) => (firstBar + at) * widthMs)
 }

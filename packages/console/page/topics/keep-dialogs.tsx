@@ -6,11 +6,12 @@ import { countText, durationText, plural, sizeText } from '../parts/quantity.js'
 import { timeText, zone } from '../parts/time.js'
 import { typedPosition } from '../parts/typed-position.js'
 import { useAnswer } from '../parts/use-answer.js'
-import type { Cursor, StoredEvent } from '../server/answers.js'
+import type { Cursor } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import type { ActionDialogProps } from './action-props.js'
+import { type TrimPreview, previewTrim } from './trim-preview.js'
 
 export function RetentionDialog(props: ActionDialogProps): JSX.Element {
   const { topic, description, onChange, onClose } = props
@@ -60,9 +61,9 @@ export function TrimDialog({
 }: ActionDialogProps): JSX.Element {
   const [before, setBefore] = useState('')
   const position = typedPosition(before, zone.value)
-  const found = useAnswer<{ event: StoredEvent | null }>(
-    position === '' ? undefined : pathOf(['v1', 'topics', topic, 'seek'], { at: position }),
-  )
+  const found = useAnswer<TrimPreview>(position || undefined, {
+    load: (_key, options) => previewTrim(topic, position, options),
+  })
   const event = found.result?.event
   const firstSequence = description?.first?.sequence ?? 0
   const endSequence = event?.sequence ?? (description?.last.sequence ?? 0) + 1
@@ -100,7 +101,12 @@ export function TrimDialog({
         {removed === undefined
           ? (found.problem ?? 'Enter a time to see what will be lost.')
           : `This removes ${plural(removed, 'event')} of ${countText(description?.count ?? 0)}` +
-            (event ? `, all before ${timeText(event.time)}.` : ': all of them.') +
+            (event
+              ? `, all before #${event.sequence} of ${timeText(event.time)}.`
+              : ': all of them.') +
+            (found.result?.keepsOlder
+              ? ' Older events that have arrived after that one stay.'
+              : '') +
             ' They cannot come back.'}
       </p>
     </Dialog>

@@ -49,7 +49,7 @@ export function LiveEvents({ filter }: { filter: EventFilter }): JSX.Element {
     void follow(
       {
         streamPath: (from) => livePath(filter, from),
-        newestPath: (since) => eventsPath({ ...filter, since, order: 'newest' }, eventsMax),
+        newestPath: (end) => eventsPath({ ...filter, end, order: 'newest' }, eventsMax),
         onEvents,
         onProblem: setProblem,
       },

@@ -12,8 +12,8 @@ const letterTopicsMax = 50
 
 interface Timeline {
   readonly events: readonly StoredEvent[]
-  /** The id of the last event that was searched, if more may follow. */
-  readonly searchedId: string | undefined
+  /** The last event that was searched, if more may follow. */
+  readonly searched: StoredEvent | undefined
 }
 
 /** Reads one page. */
@@ -38,7 +38,7 @@ export async function readTimeline(
     topic === undefined ? name?.startsWith(prefix) === true : name === topic
   return {
     events: events.filter((one) => isChosen(one.topic) || isChosen(originOf(one)?.topic)),
-    searchedId: next && events.at(-1)?.id,
+    searched: next === undefined ? undefined : events.at(-1),
   }
 }
 

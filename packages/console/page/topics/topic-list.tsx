@@ -118,7 +118,7 @@ function TopicRow({ topic }: { topic: string }): JSX.Element {
   )
 }
 
-/** The events of a topic in equal parts of its time. The last bar has its last event. */
+/** The events of a topic in equal parts of its time. The last bar has its latest event, and the first one all earlier ones. */
 function TopicActivity({
   topic,
   description: { first, last },
@@ -126,7 +126,7 @@ function TopicActivity({
   topic: string
   description: TopicDescription
 }): JSX.Element | null {
-  const spanMs = Date.parse(last.time) - Date.parse(first!.time)
+  const spanMs = Math.abs(Date.parse(last.time) - Date.parse(first!.time))
   const indexMs = indexInterval.value
   // The server's work depends on the buckets, so it counts no more than the chart shows.
   const wantedMs = Math.max(Math.ceil(spanMs / (barCount - 1) / indexMs), 1) * indexMs

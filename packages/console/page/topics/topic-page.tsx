@@ -65,15 +65,7 @@ export function TopicPage({
       {cursors}
       {first && last && (
         <>
-          {period.result && (
-            <Activity
-              topic={topic}
-              {...period.result}
-
-              first={first}
-              last={last}
-            />
-          )}
+          {period.result && <Activity topic={topic} firstId={first.id} {...period.result} />}
           <DeadLetters topic={topic} firstSequence={first.sequence} />
           <EventView filter={filter} period={period} />
         </>

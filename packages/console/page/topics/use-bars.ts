@@ -1,28 +1,28 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef } from 'preact/hooks'
 import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
-import type { Bucket, EventPlace } from '../server/answers.js'
+import type { Bucket, EventPage, EventPlace } from '../server/answers.js'
 import { indexInterval } from '../server/index-interval.js'
 import { pathOf } from '../server/path.js'
-import { call } from '../server/request.js'
+import { beginOfTime } from '../server/places.js'
+import { type RequestOptions, ServerError, call } from '../server/request.js'
 import { barWidth, lengthMsOf } from './bar-width.js'
 import type { Period } from './event-filter.js'
-import { type Bar, fineBars, fineWidthMs } from './fine-bars.js'
+import { type Bar, countedBars, fineBars, fineWidthMs } from './fine-bars.js'
 
 export interface ChartRange extends Period {
   readonly topic: string
-  /** The first and the last event of the topic. */
-  readonly first: EventPlace
-  readonly last: EventPlace
+  /** The id of the topic's first event, which changes with a trim. */
+  readonly firstId: string
 }
 
 interface Bars {
-  readonly bars?: readonly Bar[] | undefined
-  readonly problem?: string | undefined
+  readonly bars: readonly Bar[]
+  readonly barMs: number
 }
 
-interface Chart extends Bars {
-  readonly barMs: number
+interface Chart extends Partial<Bars> {
+  readonly problem: string | undefined
   /** True if the bars cannot follow the chosen zone. */
   readonly isForcedToUtc: boolean
 }
@@ -30,56 +30,75 @@ interface Chart extends Bars {
 /** With a wider interval of its index, the server counts only in UTC. */
 const zonedIndexMsMax = 3_600_000
 
+/** To count within an interval of its index, the server reads the events. */
+const countedEventsMax = 20_000
+
+/** An id of the year 2116. */
+const unusedId = 2n ** 62n
+
 /** Counts events over time: by the log's index, or more finely for a short span. */
-export function useBars({ topic, since, until, first, last }: ChartRange): Chart {
-  const seekPath = (at: string): string => pathOf(['v1', 'topics', topic, 'seek'], { at })
-  // Only the server knows all forms of a time, so the events at both ends give the span.
-  const begin = useAnswer<Found>(since ? seekPath(since) : undefined)
-  const end = useAnswer<Found>(until ? seekPath(until) : undefined)
-  const behind = end.result?.event
-  const lastSequence = behind ? behind.sequence - 1 : last.sequence
-  const beforeEnd = useAnswer<Found>(
-    behind ? seekPath(`seq:${Math.max(lastSequence, 1)}`) : undefined,
-  )
-  const firstShown = since ? begin.result?.event : first
-  const lastShown = !until || behind === null ? last : beforeEnd.result?.event
-  const isKnown = firstShown !== undefined && lastShown !== undefined
-  const beginMs = Date.parse((firstShown ?? last).time)
-  const endMs = Date.parse((lastShown ?? last).time) + 1
-  const widthMs = fineWidthMs(endMs - beginMs, indexInterval.value)
-  const interval = barWidth(endMs - beginMs, indexInterval.value)
-  const barMs = widthMs ?? lengthMsOf(interval)
+export function useBars({ firstId, ...range }: ChartRange): Chart {
   const chosenZone = zone.use()
   const timeZone = indexInterval.value > zonedIndexMsMax ? 'UTC' : chosenZone
-  const scale = { barMs, isForcedToUtc: timeZone !== chosenZone && barMs > zonedIndexMsMax }
-  const coarse = useAnswer<{ buckets: Bucket[] }>(
-    isKnown && widthMs === undefined
-      ? pathOf(['v1', 'topics', topic, 'histogram'], { since, until, interval, timeZone })
-      : undefined,
-  )
-  const [fine, setFine] = useState<Bars>({})
+  const { result, problem, reload } = useAnswer<Bars>(JSON.stringify([range, timeZone]), {
+    load: (_key, options) => loadBars(range, timeZone, options),
+  })
+  const countedFrom = useRef(firstId)
   useEffect(() => {
-    if (!isKnown || widthMs === undefined) return undefined
-    const ending = new AbortController()
-    const { signal } = ending
-    const seek = async (timeMs: number): Promise<Found['event']> => {
-      if (timeMs === beginMs) return firstShown
-      return (await call<Found>(seekPath(new Date(timeMs).toISOString()), { signal })).event
-    }
-    fineBars({ beginMs, endMs, widthMs, lastSequence }, seek).then(
-      (bars) => signal.aborted || setFine({ bars }),
-      (error: Error) => signal.aborted || setFine({ problem: error.message }),
-    )
-    return () => {
-      ending.abort()
-    }
-    // Not for each new event: on a slow connection, the count would never end.
-  }, [isKnown, firstShown?.id, behind && lastShown?.id, widthMs])
-  if (!isKnown) return { ...scale, problem: begin.problem ?? end.problem ?? beforeEnd.problem }
-  if (widthMs !== undefined) return { ...scale, ...fine }
-  return { ...scale, bars: coarse.result?.buckets, problem: coarse.problem }
+    if (countedFrom.current !== firstId) reload()
+    countedFrom.current = firstId
+  }, [firstId])
+  const isForcedToUtc = timeZone !== chosenZone && (result?.barMs ?? 0) > zonedIndexMsMax
+  return { ...result, problem, isForcedToUtc }
 }
 
-interface Found {
-  readonly event: EventPlace | null
+async function loadBars(
+  { topic, since, until }: Omit<ChartRange, 'firstId'>,
+  timeZone: string,
+  options: RequestOptions,
+): Promise<Bars> {
+  const ask = <Answer>(route: string, parameters: Parameters<typeof pathOf>[1]): Promise<Answer> =>
+    call(pathOf(['v1', 'topics', topic, route], parameters), options)
+  const firstOf = async (more: Parameters<typeof pathOf>[1]): Promise<EventPlace | undefined> =>
+    (await ask<EventPage>('events', { since: since ?? beginOfTime, until, limit: 1, ...more }))
+      .events[0]
+  const histogram = async (parameters: Parameters<typeof pathOf>[1]): Promise<Bucket[]> =>
+    (await ask<{ buckets: Bucket[] }>('histogram', parameters)).buckets
+  // Only the server knows all forms of a time, so the events at both ends give the span.
+  const [first, last] = await Promise.all([firstOf({}), firstOf({ reverse: true })])
+  if (first === undefined || last === undefined) return { bars: [], barMs: indexInterval.value }
+  const [beginMs, endMs] = [Date.parse(first.time), Date.parse(last.time) + 1]
+  const widthMs = fineWidthMs(endMs - beginMs, indexInterval.value)
+  if (widthMs !== undefined && (await isInOrder(firstOf({ from: `after:${unusedId}` })))) {
+    const seek = async (timeMs: number): Promise<EventPlace | null> => {
+      if (timeMs === beginMs) return first
+      const at = new Date(timeMs).toISOString()
+      return (await ask<{ event: EventPlace | null }>('seek', { at })).event
+    }
+    const bars = await fineBars({ beginMs, endMs, widthMs, lastSequence: last.sequence }, seek)
+    return { bars, barMs: widthMs }
+  }
+  const interval = barWidth(endMs - beginMs, indexInterval.value)
+  const buckets = await histogram({ since, until, interval, timeZone })
+  if (widthMs === undefined || countOf(buckets) > countedEventsMax)
+    return { bars: buckets, barMs: lengthMsOf(interval) }
+  // `from` and `to` narrow the period of a histogram.
+  const count = async (from: string, to: string): Promise<number> =>
+    countOf(await histogram({ since, until, from, to }))
+  return { bars: await countedBars({ beginMs, endMs, widthMs }, count), barMs: widthMs }
+}
+
+/** A period refuses to continue after an unknown id only if its topic has events out of order. */
+async function isInOrder(pageAfterUnusedId: Promise<unknown>): Promise<boolean> {
+  try {
+    await pageAfterUnusedId
+    return true
+  } catch (error) {
+    if (error instanceof ServerError && error.code === 'GOETHE_CONFLICT') return false
+    throw error
+  }
+}
+
+function countOf(buckets: readonly Bucket[]): number {
+  return buckets.reduce((sum, { count }) => sum + count, 0)
 }

@@ -18,7 +18,7 @@ export function usePages(read: EventRead | undefined, at: string | undefined): P
   if (last !== turned) setLast(undefined)
   const side = turned?.side ?? 'below'
   const boundary = turned?.from[side]
-  const answer = useAnswer<Page>(key && `${key} ${side} ${boundary}`, {
+  const answer = useAnswer<Page>(key && `${key} ${side} ${boundary?.id}`, {
     load: async (_key, options) =>
       turned === undefined && at !== undefined
         ? readPageAt(read!, at, options)

@@ -1,0 +1,40 @@
+/** The order of time: events sort by their time, and then by their id. */
+import { textOfPeriodEvent } from '@goethe/core/internal'
+import { timeOfId } from './ids.js'
+
+/** A place in that order, such as that of an event. */
+export interface Place {
+  readonly id: string
+  readonly time: string
+}
+
+/** With this as `since`, a read has all events, in the order of time. */
+export const beginOfTime = '1970-01-01'
+
+export function comparePlaces(one: Place, other: Place): number {
+  if (one.time !== other.time) return one.time < other.time ? -1 : 1
+  return Number(BigInt(one.id) - BigInt(other.id))
+}
+
+/** The place right after an event. */
+export function placeAfter({ id, time }: Place): Place {
+  return { id: String(BigInt(id) + 1n), time }
+}
+
+/** The `from` with which a period has the events from a place on, or those before it. */
+export function startAt({ id, time }: Place, isForwards: boolean): string {
+  const behind = BigInt(id) - (isForwards && id !== '0' ? 1n : 0n)
+  const text = textOfPeriodEvent({ id: behind, time: new Date(time) })
+  return `${isForwards ? 'after' : 'before'}:${text}`
+}
+
+/** The `from` with which a period has the events after an id, in the order of the log. */
+export function inLogOrderAfter(id: string): string {
+  return `after:${textOfPeriodEvent({ id: BigInt(id) }, true)}`
+}
+
+/** When the log has received an event that is out of order; undefined for all others. */
+export function receiptOf({ id, time }: Place): string | undefined {
+  const received = timeOfId(id)
+  return received === time ? undefined : received
+}
