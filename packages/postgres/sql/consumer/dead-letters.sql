@@ -39,22 +39,25 @@ end $$;
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless that is gone. The
 -- rest comes from the event's row. The caller holds the log's lock, and sets a mark afterwards.
 -- If it creates its { ownTopic }, that takes over the retention of its source, unless it has one.
+-- A process that `keeps_times` passes { keepsTime }.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint) returns void
 language plpgsql as $$
 declare
-  letter_id bigint := greatest(goethe.last_id() + 1, now);
   e goethe.stored_events;
-  sequence bigint;
+  stored record;
   inherits boolean := letter->>'topic' = letter->>'ownTopic'
     and not exists (select from goethe.topics where topic = letter->>'topic');
 begin
   select * into e from goethe.stored_events where id = event_id;
   if not found then return; end if;
-  sequence := goethe.store(letter->>'topic', letter_id, jsonb_build_array(jsonb_build_array(
-    e.type, array_to_string(array(select tag from unnest(e.tags) tag where tag >= ' '), E'\t'), letter->'metadata',
-    0, octet_length(e.payload), letter->'originTopics', letter->'originIds')), e.payload, 0);
+  stored := goethe.store_now(letter->>'topic', jsonb_build_array(jsonb_build_array(
+    e.type, array_to_string(array(select tag from unnest(e.tags) tag where tag >= ' '), E'\t'),
+    goethe.metadata_of_letter(letter, e), 0, octet_length(e.payload),
+    letter->'originTopics', letter->'originIds')), e.payload, now,
+    jsonb_exists(letter, 'keepsTime'));
   insert into goethe.letters values (
-    letter->>'topic', letter_id, sequence, c.consumer, c.topics, split_part(letter->>'originTopics', E'\t', 1), false);
+    letter->>'topic', stored.id, stored.sequence, c.consumer, c.topics,
+    split_part(letter->>'originTopics', E'\t', 1), false);
   if inherits then
     update goethe.topics set retention = goethe.retention_for(letter), held_by = '', due_at = 0
       where topic = letter->>'topic' and retention is null;

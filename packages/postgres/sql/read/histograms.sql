@@ -117,7 +117,8 @@ begin
   return null;
 end $$;
 
--- The results for { topic or prefix, after, through, intervalNs }, in the order of time.
+-- The results for { topic or prefix, after, through, intervalNs }, in the order of time. With
+-- { byTime }, an event that is out of order counts at its own time.
 create function goethe.count_by_interval(request jsonb) returns jsonb language plpgsql stable
 set jit = off set plan_cache_mode = force_custom_plan as $$
 declare
@@ -126,7 +127,12 @@ declare
   through bigint := least((request->>'through')::bigint, goethe.last_mark());
   interval_ns bigint := request->>'intervalNs';
   topics text[] := array[request->>'topic'];
+  search jsonb := jsonb_build_object(
+    'prefix', prefix, 'topics', case when prefix is null then topics end);
 begin
+  if jsonb_exists(request, 'byTime') and goethe.has_times(search) then
+    return goethe.count_by_time(request, search);
+  end if;
   if prefix is not null then topics := goethe.topics_to_count(prefix, after, through, request); end if;
   if topics is not null then
     return (select coalesce(jsonb_agg(jsonb_build_array(number, count, bytes) order by number), '[]') from (

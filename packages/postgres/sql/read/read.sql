@@ -5,6 +5,12 @@
 -- `lines` has a line for each event (see `line_of`), and `payloads` their payloads in base64. The page ends with
 -- the event that reaches `bytes_max`. `removal` is the number of the log's last removal. A reader passes it to its
 -- later pages, and `is_torn` then tells whether a removal has taken events that the reader has not reached.
+--
+-- The order of time is that of the ids, unless the topics have events out of order. So the first
+-- page of a read by time is an ordinary request, with the two places of its `period`. Only if the
+-- topics have such events, the log goes by these places, and `through` begins with 'time:'. The
+-- later pages then pass that id as their `time_mark`, so all of them show one moment. Two equal
+-- places make the request a question: it gets its page only from topics that are in order.
 create function goethe.read(requests jsonb)
 returns table (lines text, payloads text, bytes text, through text, removal text, is_torn text) language plpgsql stable
 with fixed plans as $$
@@ -12,18 +18,38 @@ declare
   mark bigint := goethe.last_mark();
   r record;
   s goethe.search;
+  is_by_time boolean;
 begin
   removal := coalesce((select number from goethe.removals order by number desc limit 1), 0);
   for r in select * from jsonb_to_recordset(requests) as (
-    search jsonb, after bigint, through bigint, count_max int, bytes_max int, backwards boolean, removal bigint)
+    search jsonb, after bigint, through bigint, count_max int, bytes_max int, backwards boolean,
+    removal bigint, period numeric[], time_mark bigint)
   loop
     r.through := least(r.through, mark);
     through := r.through;
-    select string_agg(line, E'\n'), encode(string_agg(payload, ''), 'base64'), sum(size) into lines, payloads, bytes
-      from (select *, sum(size) over (rows unbounded preceding) - size as bytes_before
-        from (select goethe.line_of(e) as line, e.payload, goethe.size_of(e) as size
-          from goethe.find(r.search, r.after, r.through, r.count_max, r.backwards) e) found_events) page
+    is_by_time := r.period is not null and (r.time_mark is not null or goethe.has_times(r.search));
+    -- PostgreSQL would set up both searches if they shared a statement.
+    if is_by_time then
+      r.through := least(r.time_mark, mark);
+      through := 'time:' || r.through;
+      select string_agg(line, E'\n'), encode(string_agg(payload, ''), 'base64'), sum(size)
+      into lines, payloads, bytes
+      from (
+        select goethe.line_of(e) as line, e.payload, goethe.size_of(e) as size,
+          sum(goethe.size_of(e)) over (rows unbounded preceding) as bytes_through
+        from goethe.find_by_time(
+          r.search, r.period[1], r.period[2], r.through, r.count_max, r.backwards) e) page
+      where bytes_through - size < r.bytes_max;
+    else
+      select string_agg(line, E'\n'), encode(string_agg(payload, ''), 'base64'), sum(size)
+      into lines, payloads, bytes
+      from (
+        select *, sum(size) over (rows unbounded preceding) - size as bytes_before
+        from (
+          select goethe.line_of(e) as line, e.payload, goethe.size_of(e) as size
+          from goethe.find(r.search, r.after, r.through, r.count_max, r.backwards) e) events) page
       where bytes_before < r.bytes_max;
+    end if;
     is_torn := null;
     if r.removal < removal::bigint then
       s := jsonb_populate_record(null::goethe.search, r.search);

@@ -22,24 +22,34 @@ begin
     order by m.topic limit count_max));
 end $$;
 
--- Null if there is no { topic }.
+-- The time of an event; null if it is gone.
+create function goethe.stored_time(event_id bigint) returns bigint language plpgsql stable as $$
+begin
+  return (select goethe.time_of(id, tags) from goethe.stored_events where id = event_id);
+end $$;
+
+-- Null if there is no { topic }. { firstTime, lastTime } are null if the ids tell them.
 create function goethe.describe_topic(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
 declare
   mark bigint := goethe.last_mark();
   t goethe.topics;
   first_event record;
   last_event record;
+  has_times boolean;
 begin
   select * into t from goethe.topics where topic = request->>'topic' and first_id <= mark;
   if not found then return null; end if;
   first_event := goethe.event_at(t.topic, 0, mark);
   last_event := goethe.topic_end(t.topic, mark);
+  has_times := goethe.topic_has_times(t.topic);
   return jsonb_build_object(
     'createdId', t.first_id::text,
     'firstId', first_event.id::text,
     'firstSequence', t.trimmed_sequence + 1,
+    'firstTime', case when has_times then goethe.stored_time(first_event.id)::text end,
     'lastId', last_event.id::text,
     'lastSequence', last_event.sequence,
+    'lastTime', case when has_times then goethe.stored_time(last_event.id)::text end,
     'bytes', last_event.bytes - t.trimmed_bytes,
     'retention', t.retention);
 end $$;

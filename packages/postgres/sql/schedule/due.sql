@@ -29,13 +29,16 @@ create function goethe.place_of(w goethe.waiting) returns text language sql immu
   select w.at_ms::text || ' ' || w.number::text
 $$;
 
--- Appends scheduled events of one topic, without any check. The caller holds the lock, and sets a mark afterwards.
-create function goethe.store_waiting(events goethe.waiting[], now bigint) returns void language plpgsql as $$
+-- Appends scheduled events of one topic, without any check. The caller holds the lock, and sets a
+-- mark afterwards. A call that runs during the upgrade to version 7 passes no `keeps_time`.
+create function goethe.store_waiting(
+  events goethe.waiting[], now bigint, keeps_time boolean default false)
+returns void language plpgsql as $$
 begin
   if cardinality(events) = 0 then return; end if;
-  perform goethe.store((events[1]).topic, greatest(goethe.last_id() + 1, now),
+  perform goethe.store_now((events[1]).topic,
       jsonb_agg(jsonb_build_array(e.type, array_to_string(e.tags, E'\t'), e.metadata, e.ends_at - e.length, e.length)),
-      string_agg(e.payload, ''), 0)
+      string_agg(e.payload, ''), now, keeps_time)
     from (
       select w.type, w.tags, w.metadata, w.payload, octet_length(w.payload) as length,
         sum(octet_length(w.payload)) over (rows unbounded preceding) as ends_at
@@ -117,7 +120,7 @@ begin
     -- The next step checks this condition before the lock. The first event goes on, so that each step gets ahead.
     exit when is_prevented is null and count > 0;
     if w.search is not null or w.topic <> (run[1]).topic then
-      perform goethe.store_waiting(run, now);
+      perform goethe.store_waiting(run, now, goethe.keeps_times(request));
       run := '{}';
     end if;
     if w.search is not null and is_prevented is not true then
@@ -130,7 +133,7 @@ begin
     bytes_left := bytes_left - goethe.size_of_waiting(w);
     exit when bytes_left <= 0;
   end loop;
-  perform goethe.store_waiting(run, now);
+  perform goethe.store_waiting(run, now, goethe.keeps_times(request));
   return count;
 end $$;
 
@@ -195,7 +198,7 @@ begin
   w := goethe.take_waiting(w, request->'plan');
   perform goethe.note_change();
   if is_prevented then return '"skipped"'; end if;
-  perform goethe.store_waiting(array[w], goethe.now(request));
+  perform goethe.store_waiting(array[w], goethe.now(request), goethe.keeps_times(request));
   perform goethe.mark();
   return '"appended"';
 end $$;

@@ -32,16 +32,24 @@ end $$;
 create function goethe.incomplete_table() returns text language plpgsql stable with fixed plans as $$
 declare
   e record;
+  of_times text;
 begin
   if goethe.is_importing() then return null; end if;
   if goethe.has_foreign_data() then return 'log'; end if;
   if goethe.lacks_events() then return 'stored_events'; end if;
-  for e in select id, topic, tags[1] as tag from goethe.stored_events order by id desc limit 100 loop
+  for e in
+    select id, topic, (goethe.without_time(tags))[1] as tag
+    from goethe.stored_events
+    order by id desc
+    limit 100
+  loop
     if not exists (select from goethe.topics t where t.topic = e.topic) then return 'topics'; end if;
     if e.tag is not null and not exists (select from goethe.tags t where t.tag = e.tag and t.id = e.id) then
       return 'tags';
     end if;
   end loop;
+  of_times := goethe.incomplete_times();
+  if of_times is not null then return of_times; end if;
   if exists (select from goethe.lanes) then
     return case when not exists (select from goethe.deliveries) then 'deliveries' end;
   end if;

@@ -8,7 +8,8 @@ exception when data_exception or statement_too_complex then
   return null;
 end $$;
 
--- The lowest id at or after a time. `id >= id_at(…)` uses an index, and `time >= …` does not.
+-- A time in UNIX nanoseconds. Conditions on `id` and on `time_ns` use an index, and those on `time`
+-- do not.
 create function goethe.id_at(at timestamptz) returns bigint language sql immutable strict as $$
   select (extract(epoch from at at time zone 'UTC') * 1e9)::bigint
 $$;

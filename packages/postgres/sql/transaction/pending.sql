@@ -75,16 +75,34 @@ returns void language plpgsql with fixed plans as $$
 declare
   this_round bigint := goethe.current_round();
   last_id bigint := goethe.last_id();
+  appends goethe.pending[];
+  is_far_behind boolean;
+  one goethe.pending;
   ended goethe.pending_rounds;
 begin
   with taken as (
     delete from goethe.pending p
     where round >= this_round
     returning p)
-  insert into goethe.calls
-  select call, jsonb_build_object('stored', jsonb_agg(range order by turn))
-  from goethe.store_all(array(select p from taken order by (p).round, (p).number), last_id)
-  group by call;
+  select
+    array_agg(p order by (p).round, (p).number),
+    goethe.is_far_behind(min((p).at), greatest(last_id, max((p).at)))
+  into appends, is_far_behind
+  from taken;
+  if is_far_behind then
+    foreach one in array appends loop
+      insert into goethe.calls
+      values (one.call, jsonb_build_object('stored', case
+        when jsonb_exists(one.parts->0, 'is_undated') then array(
+          select range from goethe.store_all(array[one], goethe.last_id()) order by turn)
+        else goethe.store_dated(one, goethe.last_id()) end));
+    end loop;
+  else
+    insert into goethe.calls
+    select call, jsonb_build_object('stored', jsonb_agg(range order by turn))
+    from goethe.store_all(appends, last_id)
+    group by call;
+  end if;
 
   delete from goethe.pending_rounds
   where round = this_round

@@ -115,6 +115,10 @@ begin
 
   now := goethe.now(one.request);
   foreach one in array calls loop
+    -- Any process may place the events, so the row tells `place_pending` what their own one knows.
+    if not goethe.keeps_times(one.request) then
+      one.request := jsonb_set(one.request, '{parts,0,is_undated}', 'true');
+    end if;
     insert into goethe.pending (round, at, keys, call, parts, payloads)
       values (this_round, now, (one.request->'keys'->>'all')::int[], one.call, one.request->'parts', one.payloads);
   end loop;

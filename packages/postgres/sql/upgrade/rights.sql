@@ -1,5 +1,6 @@
--- What an upgrade has added gets the owner and the grants of its kind: those of the table `stored_events`, of the
--- sequence `numbers`, or of the procedure `change`. So the application's role goes on without new grants.
+-- What an upgrade has added gets the owner and the grants of its kind: those of the table
+-- `stored_events`, of the view `events`, of the sequence `numbers`, or of the procedure `change`.
+-- So the application's role goes on without new grants.
 -- An owner may have revoked the rights to change events, so a new table also gets the rights to change `calls`, which
 -- each writer has.
 declare
@@ -8,7 +9,8 @@ declare
 begin
   for added in
     with kinds (relkind, kind, model) as (values
-      ('r', 'table', 'stored_events'), ('S', 'sequence', 'numbers'), ('c', 'type', 'stored_events'))
+      ('r', 'table', 'stored_events'), ('S', 'sequence', 'numbers'), ('c', 'type', 'stored_events'),
+      ('v', 'view', 'events'))
     select kinds.kind, own.oid::regclass::text as name, model.relowner as owner, own.relowner <> model.relowner as is_foreign,
       case when kinds.kind <> 'type' then model.relacl end as grants
     from pg_class own join kinds on kinds.relkind = own.relkind::text
@@ -31,7 +33,8 @@ begin
       select * from aclexplode((select relacl from pg_class where oid = 'goethe.calls'::regclass))
       where added.kind = 'table' and grantee <> added.owner and privilege_type in ('INSERT', 'UPDATE', 'DELETE')
     loop
-      execute format('grant %s on %s %s to %s %s', granted.privilege_type, added.kind, added.name,
+      execute format('grant %s on %s %s to %s %s', granted.privilege_type,
+        replace(added.kind, 'view', 'table'), added.name,
         case when granted.grantee = 0 then 'public' else granted.grantee::regrole::text end,
         case when granted.is_grantable then 'with grant option' end);
     end loop;

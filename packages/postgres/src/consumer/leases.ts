@@ -157,6 +157,14 @@ export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlemen
   const isWhole = !isRedacted(lease.stored.attributes)
   return {
     ...row,
-    letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole, ownTopic },
+    letter: {
+      topic: deadLetter,
+      metadata,
+      originTopics,
+      originIds,
+      isWhole,
+      ownTopic,
+      keepsTime: true,
+    },
   }
 }

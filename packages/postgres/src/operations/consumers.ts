@@ -136,6 +136,7 @@ export interface SettlementRow {
     readonly originIds: unknown
     readonly isWhole: boolean
     readonly ownTopic?: string | undefined
+    readonly keepsTime?: true
   }
 }
 

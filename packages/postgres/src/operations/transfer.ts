@@ -1,4 +1,4 @@
-/** The operations of import.sql and verify.sql. */
+/** The operations of import.sql, verify.sql and time-checks.sql. */
 import type { CursorName, Id, NoRequest, SeekTarget } from './fields.js'
 import type { SpanRow } from './reads.js'
 
@@ -42,6 +42,8 @@ export interface ImportOperations {
 export interface VerifyOperations {
   verify_events: { request: VerifyRequest & { bytesMax: number }; answer: VerifiedPage }
   verify_tags: { request: VerifyRequest; answer: VerifiedPage }
+  verify_time_entries: { request: VerifyRequest; answer: VerifiedPage }
+  verify_time_totals: { request: VerifyRequest; answer: VerifiedPage }
   verify_cursors: { request: VerifyRequest; answer: VerifiedPage }
   verify_topics: { request: VerifyRequest; answer: VerifiedPage }
   verify_producers: { request: VerifyRequest; answer: VerifiedPage }

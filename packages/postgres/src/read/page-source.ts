@@ -4,12 +4,15 @@
  * A read without `follow` ends at the mark that its first page has seen. Each page has a snapshot of its own, so a
  * trim can take events between two pages. The later page reports that, and `toArray` then begins again. A live
  * read waits for the watcher at the end, and goes on through an outage of the database.
+ *
+ * A period begins as a read by ids. If its first page finds events out of order in its topics, it goes by their times.
  */
 import {
   type AbortSignalLike,
   type CheckedQuery,
   type CheckedTopics,
   type LogEvent,
+  type Places,
   type RangeSource,
   EventList,
   LiveEnd,
@@ -24,6 +27,7 @@ import type { Search } from '../operations/fields.js'
 import { PagesAhead } from './pages-ahead.js'
 import type { Page, Pages } from './pages.js'
 import { findReach } from './reach.js'
+import { TimeOrder } from './time-order.js'
 
 export interface SourceContext extends LogContext {
   readonly pages: Pages
@@ -44,17 +48,21 @@ export interface SourceOptions {
   readonly backwards: boolean
   readonly follow: boolean
   readonly signal: AbortSignalLike | undefined
+  /** The places of a period. With `noPlaces`, the source ends at once if it `hasFoundTimes`. */
+  readonly period?: Places | undefined
   /** Called with whether the first page was the whole read. */
-  onFirstPage?(isWhole: boolean): void
+  readonly onFirstPage?: ((isWhole: boolean) => void) | undefined
 }
 
 export class PageSource implements RangeSource<EventList> {
   isTorn = false
+  firstKeptId: bigint | undefined
   readonly #context: SourceContext
   readonly #options: SourceOptions
   readonly #pages: Pick<Pages, 'fetch'>
   /** Only for a live read with `to`. */
   readonly #end: LiveEnd | undefined
+  #timeOrder: TimeOrder | undefined
   #after: bigint
   #through: bigint
   #awaitedSequence: number | undefined
@@ -82,12 +90,18 @@ export class PageSource implements RangeSource<EventList> {
     this.#left = options.limit
   }
 
+  /** True once the first page of a period has found events out of order in its topics. */
+  get hasFoundTimes(): boolean {
+    return this.#timeOrder !== undefined
+  }
+
   get isStale(): boolean {
     return this.#erasures !== this.#context.erasures.count
   }
 
   rewind(id: bigint): void {
-    if (this.#options.backwards) this.#through = id
+    if (this.#timeOrder !== undefined) this.#timeOrder.rewind(id)
+    else if (this.#options.backwards) this.#through = id
     else this.#after = id - 1n
     this.#erasures = this.#context.erasures.count
     this.#isAtEnd = false
@@ -99,6 +113,7 @@ export class PageSource implements RangeSource<EventList> {
     for (;;) {
       if (!this.#mayGoOn()) return undefined
       if (this.#isAtEnd) {
+        if (this.isTorn) await this.#findFirstKept()
         if (!follow || this.#isComplete || this.#after >= this.#through) return undefined
         await this.#waitForEvents()
         continue
@@ -127,11 +142,11 @@ export class PageSource implements RangeSource<EventList> {
 
   /** Resolves to undefined if the wait was interrupted, or if a live read has to try again. */
   async #fetch(): Promise<Page | undefined> {
-    const { erasures, emit } = this.#context
-    const { search, backwards, follow } = this.#options
+    const { erasures, emit, pages } = this.#context
+    const { search, backwards, follow, period } = this.#options
     this.#erasures = erasures.count
     const needed = this.#awaitedSequence === undefined && this.#left > 0 ? this.#left : Infinity
-    const page = this.#pages.fetch({
+    const request = {
       search,
       after: this.#after,
       through: this.#through,
@@ -139,7 +154,12 @@ export class PageSource implements RangeSource<EventList> {
       backwards,
       removal: this.#removal,
       isFirst: !this.#hasPage,
-    })
+      period: this.#hasPage ? undefined : period,
+    }
+    const page =
+      this.#timeOrder === undefined
+        ? this.#pages.fetch(request)
+        : pages.fetch({ ...request, ...this.#timeOrder.request })
     try {
       return await this.#unlessInterrupted(page)
     } catch (error) {
@@ -149,9 +169,24 @@ export class PageSource implements RangeSource<EventList> {
     }
   }
 
+  /** After a trim, `toArray` can drop the removed events of one topic. Another attempt might meet the next trim. */
+  async #findFirstKept(): Promise<void> {
+    const { topics } = this.#options
+    if (this.#timeOrder === undefined || topics.type !== 'topic') return
+    const { events } = await this.#context.pages.fetch({
+      search: { topics: [topics.topic] },
+      after: 0n,
+      through: idMax,
+      countMax: 1,
+      backwards: false,
+    })
+    this.firstKeptId = events[0]?.id ?? idMax
+  }
+
   /** Moves behind a page, and returns its events for the reader. */
-  #take({ events, isFull, through, removal, isTorn }: Page): LogEvent[] {
-    const { backwards, follow, onFirstPage } = this.#options
+  #take({ events, isFull, through, removal, isTorn, isByTime }: Page): LogEvent[] {
+    const { backwards, follow, period, onFirstPage } = this.#options
+    if (isByTime) this.#timeOrder ??= new TimeOrder(period!, through, backwards)
     if (this.#removal === undefined && !follow) {
       onFirstPage?.(!isFull || events.length === this.#left)
       this.#through = through
@@ -160,7 +195,8 @@ export class PageSource implements RangeSource<EventList> {
     this.#hasPage = true
     this.isTorn ||= isTorn
     this.#isAtEnd = !isFull
-    if (isFull && backwards) this.#through = events.at(-1)!.id - 1n
+    if (this.#timeOrder !== undefined) this.#timeOrder.pass(events)
+    else if (isFull && backwards) this.#through = events.at(-1)!.id - 1n
     else if (isFull) this.#after = events.at(-1)!.id
     else if (follow && through > this.#after) this.#after = through
     const reached = this.#skipEarly(events)

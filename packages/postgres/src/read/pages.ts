@@ -1,5 +1,5 @@
 /** Fetches pages of events. Short reads that wait at the same time share a statement. */
-import { type LogEvent, isGoetheError, nextTurn } from '@goethe/core/engine'
+import { type LogEvent, type Places, isGoetheError, nextTurn } from '@goethe/core/engine'
 import type { Row } from '../database/attempt.js'
 import type { Database } from '../database/database.js'
 import { eventsOf } from '../database/event-rows.js'
@@ -19,6 +19,10 @@ export interface PageRequest {
   readonly removal?: string | undefined
   /** True if the page must not miss a pending event. */
   readonly isFirst?: boolean | undefined
+  /** For a read by time: the places by which the log goes if the topics have events out of order. */
+  readonly period?: Places | undefined
+  /** The `through` of the reader's first page, if that `isByTime`. */
+  readonly timeMark?: bigint | undefined
 }
 
 export interface Page {
@@ -29,6 +33,8 @@ export interface Page {
   readonly isFull: boolean
   /** The request's `through`, or the last mark if that is lower. */
   readonly through: bigint
+  /** True if the log has gone by the request's `period`. `through` is then the last mark. */
+  readonly isByTime: boolean
   /** See `read` in read.sql. */
   readonly removal: string
   readonly isTorn: boolean
@@ -42,6 +48,11 @@ interface QueuedRead {
 
 /** No column has '_' in its name, because a driver may turn such names into camel case. */
 const selection = '*, is_torn as torn from goethe.read($1)'
+
+/** A page with this period only asks whether its topics have events out of order. If so, it is empty. */
+export const noPlaces: Places = { low: 0n, high: 0n }
+
+const timePrefix = 'time:'
 
 export class Pages {
   readonly #database: Database
@@ -90,6 +101,8 @@ export class Pages {
       bytes_max: pageBytesMax,
       backwards: request.backwards,
       removal: request.removal,
+      period: request.period && [String(request.period.low), String(request.period.high)],
+      time_mark: request.timeMark?.toString(),
     }))
     try {
       const values = [JSON.stringify(requests)]
@@ -125,11 +138,14 @@ function mayBeLong({ search, removal }: PageRequest): boolean {
 function pageOf({ countMax }: PageRequest, row: Row): Page {
   const events = eventsOf(row['lines']!, row['payloads']!)
   const bytes = Number(row['bytes'] ?? 0)
+  const through = row['through']!
+  const isByTime = through.startsWith(timePrefix)
   return {
     events,
     bytes,
     isFull: events.length === countMax || bytes >= pageBytesMax,
-    through: BigInt(row['through']!),
+    through: BigInt(isByTime ? through.slice(timePrefix.length) : through),
+    isByTime,
     removal: row['removal']!,
     isTorn: row['torn'] !== null,
   }

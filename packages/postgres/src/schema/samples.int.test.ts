@@ -88,8 +88,10 @@ describe.skipIf(!hasPostgres)('the samples of ANALYZE', () => {
       create materialized view ${schema}_own.report as select data from ${schema}.events join ${schema}.event_tags using (id)`)
     const state = async (): Promise<object[][]> => [
       await filesOf(schema),
-      await rowsOf(`select oid, relacl, reloptions, pg_get_viewdef(oid) from pg_class
-        where relkind in ('v', 'm') and relnamespace::regnamespace::text ~ '^${schema}(_own)?$' order by 1`),
+      // The same upgrade gives `events` another `time`, and adds `events_by_time`.
+      await rowsOf(`select oid, relacl, reloptions, case when relname <> 'events' then pg_get_viewdef(oid) end
+        from pg_class where relkind in ('v', 'm') and relname <> 'events_by_time'
+        and relnamespace::regnamespace::text ~ '^${schema}(_own)?$' order by 1`),
       await rowsOf(`select attname, attacl, attstorage, attcompression, attcollation from pg_attribute
         where attrelid = '${schema}.stored_events'::regclass and attname in ('payload', 'tags') order by 1`),
       await rowsOf(`select * from ${schema}.events order by id`),

@@ -4,7 +4,7 @@
  *
  * - It has totals for whole intervals of its index, and groups them by any grid. `countByIntervals` then reads the
  *   events of those intervals that the range or a bucket cuts.
- * - It counts between any two ids, but only by a grid in UTC. `countByRuns` then asks once for each run of equally
+ * - It counts between any two times, but only by a grid in UTC. `countByRuns` then asks once for each run of equally
  *   wide buckets.
  */
 import type { EventReader, ReadOptions, TopicSelector } from '../api/read-api.js'
@@ -97,9 +97,9 @@ export async function countByRuns(
   const [first] = await source.read(period).toArray()
   if (first === undefined) return []
   const [last = first] = await source.read({ reverse: true, ...period }).toArray()
-  const lastMs = msOf(last.id)
+  const lastMs = last.time.getTime()
   const runs: HistogramBucket[][] = []
-  for (let startMs = range.bucketStart(msOf(first.id)); startMs <= lastMs;) {
+  for (let startMs = range.bucketStart(first.time.getTime()); startMs <= lastMs;) {
     let endMs = range.bucketEnd(startMs)
     const widthMs = endMs - startMs
     while (endMs <= lastMs && range.bucketEnd(endMs) === endMs + widthMs) endMs += widthMs

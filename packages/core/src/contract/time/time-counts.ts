@@ -1,6 +1,5 @@
 import type { HistogramBucket } from '../api/topic-api.js'
 import type { CheckedSelector } from '../arguments/position.js'
-import { evenGrid } from '../histogram/bucket-grid.js'
 import type { HistogramRange } from '../histogram/histogram.js'
 import type { TimeSource } from './time-source.js'
 
@@ -10,8 +9,7 @@ export async function countByTime(
   topics: CheckedSelector,
   range: HistogramRange,
 ): Promise<HistogramBucket[]> {
-  const grid = byId.counts === 'runs' ? { ...range, ...evenGrid(byId.intervalMs, 0) } : range
-  const parts = await Promise.all([byId.count(topics, grid), lists.totals(topics, range)])
+  const parts = await Promise.all([byId.count(topics, range), lists.totals(topics, range)])
   const buckets = new Map<number, HistogramBucket>()
   for (const { start, count, bytes } of parts.flat()) {
     const ms = range.bucketStart(start.getTime())

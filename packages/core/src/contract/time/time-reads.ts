@@ -8,6 +8,8 @@
  * 2. Otherwise a seek or a period merges an ordinary read with the lists (`time-merge.ts`). A histogram adds the
  *    totals to the engine's counts, and reads the intervals that it cuts as periods.
  * 3. A period with `follow`, or from a cursor, filters an ordinary read (`log-order-source.ts`).
+ *
+ * PostgreSQL merges and counts in the database, so it takes only `period.ts` and the third step from here.
  */
 import type { BasicLogApi } from '../api/api.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -23,7 +25,7 @@ import { checkQuery } from '../arguments/event-query.js'
 import { isTimePosition } from '../arguments/exact-position.js'
 import { exactHistogram } from '../arguments/histogram-options.js'
 import { checkReadTopics } from '../arguments/position.js'
-import { checkHistogram, countByIntervals, countByRuns } from '../histogram/histogram.js'
+import { checkHistogram, countByIntervals } from '../histogram/histogram.js'
 import type { AnyRange, EventRange } from '../read/range-source.js'
 import { checkRead } from '../read/read-options.js'
 import type { Reader } from '../read/reader.js'
@@ -87,7 +89,7 @@ export class TimeReads<Range extends EventRange<Range> & AnyRange> {
     const { selector, ...range } = checkHistogram(topics, exact, byId.intervalMs)
     for (const id of [exact.since, exact.until]) await byId.checkUnit(id)
     const inOrder = (): Promise<HistogramBucket[]> =>
-      (byId.counts === 'runs' ? countByRuns : countByIntervals)(
+      countByIntervals(
         {
           count: (part) => byId.count(selector, part),
           read: (period) => byId.read(checkRead(topics, period, byId.clock)),

@@ -21,7 +21,6 @@ export function idReadsOf(context: IdReadsContext): IdReads<BlockRange> {
   return {
     clock,
     intervalMs,
-    counts: 'intervals',
     lastId,
     assertOpen,
     read: (read) => readers.readChecked(read),

@@ -6,3 +6,7 @@ end if;
 if to_regproc('goethe.settle_plain_acks') is not null then
   drop function goethe.settle_plain_acks;
 end if;
+-- The calls of version 6 reach its successor, whose last parameter has a default.
+if to_regprocedure('goethe.store_waiting(goethe.waiting[], bigint)') is not null then
+  drop function goethe.store_waiting(goethe.waiting[], bigint);
+end if;

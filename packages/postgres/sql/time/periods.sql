@@ -1,0 +1,246 @@
+-- Finds events in the order of their times, in topics that have events out of order.
+--
+-- The lists name the events that are out of order, and `find` has the others. As in search.sql, the
+-- search goes in iterations, in each of which the lists that get farthest win. `find` goes no
+-- further than they have come, and it jumps over their runs.
+
+-- The first events with places from `low` up to, but without, `high`, and with ids up to `mark`.
+-- Backwards, the last ones, latest first. Null for `count_max` allows any number.
+create function goethe.find_by_time(
+  search jsonb, low numeric, high numeric, mark bigint, count_max int, backwards boolean)
+returns setof goethe.stored_events language plpgsql stable with fixed plans as $$
+declare
+  -- The places of an iteration are in memory together.
+  bound_max constant int := 262144;
+  items goethe.search[] := goethe.items_of(search);
+  direction int := case when backwards then -1 else 1 end;
+  bound int := coalesce(count_max, 1024);
+  s goethe.search;
+  best record;
+  -- The bounds of one iteration.
+  since numeric;
+  until numeric;
+  places numeric[];
+  count int;
+begin
+  count_max := coalesce(count_max, 2 ^ 30);
+  while count_max > 0 and low < high loop
+    since := low;
+    until := high;
+    places := '{}';
+    foreach s in array items loop
+      best := goethe.farthest_lists(s, since, until, mark, bound, backwards);
+      places := places || best.places;
+      if backwards then
+        since := coalesce(best.reach, since);
+      else
+        until := coalesce(best.reach + 1, until);
+      end if;
+    end loop;
+
+    return query
+    with ordered as materialized (
+      select *
+      from goethe.find_in_order(search, items, goethe.last_id_before(since),
+        least(goethe.last_id_before(until), mark), count_max, backwards)),
+    listed as (
+      select *
+      from goethe.fitting(items, array(
+        select goethe.id_in(place)
+        from unnest(places) place
+        where place >= since and place < until
+          -- If `ordered` is full, the result ends with its last event at the latest.
+          and (place * direction > (
+            select goethe.time_place(id, id) * direction
+            from ordered
+            offset count_max - 1)) is not true
+        group by place
+        order by place * direction))
+      limit count_max)
+    select *
+    from (table ordered union all table listed) e
+    order by goethe.time_place(goethe.time_of(id, tags), id) * direction
+    limit count_max;
+
+    get diagnostics count = row_count;
+    count_max := count_max - count;
+    if backwards then high := since; else low := until; end if;
+    bound := least(4 * bound, bound_max);
+  end loop;
+end $$;
+
+-- The ways to cover one item of a query with lists. Each is a path with the keys of its lists. The
+-- topics of a prefix take part if a look into each costs no more than `bound` entries.
+create function goethe.choices_of_lists(s goethe.search, bound int)
+returns table (path text, keys text[]) language plpgsql stable as $$
+declare
+  topics_max constant int := greatest(goethe.topics_worth(bound), 16);
+begin
+  path := 'tag';
+  for n in 1 .. coalesce(cardinality(s.tags), 0) loop
+    keys := s.tags[n:n];
+    return next;
+  end loop;
+  path := 'type';
+  keys := s.types;
+  if keys is not null then return next; end if;
+  path := 'topic';
+  keys := s.topics;
+  if keys is null and s.prefix <> '' then
+    keys := goethe.topics_with(s.prefix, topics_max + 1);
+    if cardinality(keys) > topics_max then keys := null; end if;
+  end if;
+  if keys is not null then
+    return next;
+  elsif coalesce(s.tags || s.types, '{}') = '{}' then
+    path := 'log';
+    keys := '{""}';
+    return next;
+  end if;
+end $$;
+
+-- Finds the lists that get farthest with about `bound` entries. `places` has all their entries up
+-- to and including `reach`, and perhaps some more. `reach` is null if they have no others.
+create function goethe.farthest_lists(
+  s goethe.search, low numeric, high numeric, mark bigint, bound int, backwards boolean,
+  out places numeric[], out reach numeric)
+language plpgsql stable as $$
+declare
+  direction int := case when backwards then -1 else 1 end;
+  low_at bigint := goethe.time_in(low);
+  low_id bigint := goethe.id_in(low);
+  high_at bigint := goethe.time_in(high);
+  high_id bigint := goethe.id_in(high);
+  choice record;
+  share int;
+  own record;
+begin
+  for choice in select * from goethe.choices_of_lists(s, bound) loop
+    share := least(2 * bound / greatest(cardinality(choice.keys), 1) + 1, bound);
+    select
+      array_agg(place) as places,
+      direction * min(place * direction) filter (where n = share) as reach
+    into own
+    from unnest(choice.keys) key,
+      lateral (
+        select goethe.time_place(at, id) as place, row_number() over () as n
+        from (
+          (select at, id
+            from goethe.time_entries
+            where not backwards and list = goethe.list_of(choice.path, key) and id + 0 <= mark
+              and (at, id) >= (low_at, low_id) and (at, id) < (high_at, high_id)
+            order by at, id
+            limit share)
+          union all
+          (select at, id
+            from goethe.time_entries
+            where backwards and list = goethe.list_of(choice.path, key) and id + 0 <= mark
+              and (at, id) >= (low_at, low_id) and (at, id) < (high_at, high_id)
+            order by at desc, id desc
+            limit share)) first_entries) numbered;
+    continue when own.reach * direction <= reach * direction;
+    places := own.places;
+    reach := own.reach;
+    exit when reach is null;
+  end loop;
+end $$;
+
+-- As `find`, for the events that are in order. `items` are those of the search.
+create function goethe.find_in_order(
+  search jsonb, items goethe.search[], after bigint, through bigint, count_max int,
+  backwards boolean)
+returns setof goethe.stored_events language plpgsql stable as $$
+declare
+  step_max constant int := 4096;
+  -- The extra quarter lets one step do if only some events are out of order.
+  step int := least(count_max + count_max / 4 + 1, step_max);
+  e goethe.stored_events;
+  passed int;
+  kept int;
+begin
+  while after < through loop
+    if backwards then
+      through := goethe.pass_runs(items, after, through, step, true);
+    else
+      after := goethe.pass_runs(items, after, through, step, false);
+    end if;
+    exit when after >= through;
+    passed := 0;
+    kept := 0;
+    for e in select * from goethe.find(search, after, through, step, backwards) loop
+      if goethe.is_out_of_order(e.tags) then
+        passed := passed + 1;
+      else
+        return next e;
+        kept := kept + 1;
+        if kept = count_max then return; end if;
+      end if;
+    end loop;
+    exit when kept + passed < step;
+    if backwards then through := e.id - 1; else after := e.id; end if;
+    count_max := count_max - kept;
+    -- Between runs, a step is as long as the last one was useful. It grows while no run helps.
+    step := least(case when kept > 0 then 2 * kept + 8 else 2 * step end, step_max);
+  end loop;
+end $$;
+
+-- The new `after`, or backwards the new `through`, of a search for events in order. No item has
+-- such an event among the ids that this passes.
+create function goethe.pass_runs(
+  items goethe.search[], after bigint, through bigint, bound int, backwards boolean)
+returns bigint language plpgsql stable as $$
+declare
+  -- Times `direction`, a higher number is farther.
+  direction int := case when backwards then -1 else 1 end;
+  common bigint := direction * case when backwards then after else through end;
+  s goethe.search;
+  choice record;
+  key text;
+  best bigint;
+  own bigint;
+begin
+  foreach s in array items loop
+    best := null;
+    for choice in select * from goethe.choices_of_lists(s, bound) loop
+      own := common;
+      foreach key in array choice.keys loop
+        own := least(own, direction * goethe.pass_run(choice.path, key, after, through, backwards));
+      end loop;
+      best := greatest(best, own);
+      exit when best = common;
+    end loop;
+    common := best;
+  end loop;
+  return direction * common;
+end $$;
+
+-- Does that for one list: it passes the run of the list's next event.
+create function goethe.pass_run(
+  path text, key text, after bigint, through bigint, backwards boolean)
+returns bigint language plpgsql stable as $$
+declare
+  next_id bigint;
+  run record;
+begin
+  -- With a constant path, the plan has no branches for the other indexes.
+  case path
+  when 'tag' then
+    select * into next_id from goethe.entries('tag', key, after, through, 1, backwards);
+  when 'type' then
+    select * into next_id from goethe.entries('type', key, after, through, 1, backwards);
+  when 'topic' then
+    select * into next_id from goethe.entries('topic', key, after, through, 1, backwards);
+  when 'log' then
+    select * into next_id from goethe.entries('log', key, after, through, 1, backwards);
+  end case;
+  if next_id is null then return case when backwards then after else through end; end if;
+  select ordered_id, id into run
+  from goethe.time_entries
+  where list = goethe.list_of(path, key) and ordered_id < next_id
+  order by ordered_id desc, id desc
+  limit 1;
+  if run.id >= next_id then
+    return case when backwards then run.ordered_id else run.id end;
+  end if;
+  return case when backwards then next_id else next_id - 1 end;
+end $$;

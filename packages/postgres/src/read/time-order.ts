@@ -1,0 +1,48 @@
+/** How far a read has come in the order of time. Only a read of topics with events out of order needs that. */
+import {
+  type LogEvent,
+  type Place,
+  type Places,
+  aheadNsMax,
+  firstIdAt,
+  higher,
+  placeOf,
+} from '@goethe/core/engine'
+import type { PageRequest } from './pages.js'
+
+export class TimeOrder {
+  readonly #backwards: boolean
+  readonly #mark: bigint
+  #span: Places
+  /** The places of the last page, by the ids of their events. */
+  #places = new Map<bigint, Place>()
+
+  /** All pages have the events up to the id `mark`, so no event that arrives during the read is among them. */
+  constructor(span: Places, mark: bigint, backwards: boolean) {
+    this.#span = span
+    this.#mark = mark
+    this.#backwards = backwards
+  }
+
+  /** What the next page asks for. The rest of the read has no id up to `after`, so only a trim beyond it tears the read. */
+  get request(): Pick<PageRequest, 'after' | 'period' | 'timeMark'> {
+    const after = higher(firstIdAt(this.#span.low) - aheadNsMax, 0n)
+    return { after, period: this.#span, timeMark: this.#mark }
+  }
+
+  pass(events: readonly LogEvent[]): void {
+    if (events.length === 0) return
+    this.#places = new Map(events.map((event) => [event.id, placeOf(event)]))
+    this.#continueAt(placeOf(events.at(-1)!) + (this.#backwards ? -1n : 1n))
+  }
+
+  /** Goes back to an event of the last page. */
+  rewind(id: bigint): void {
+    this.#continueAt(this.#places.get(id)!)
+  }
+
+  #continueAt(place: Place): void {
+    const { low, high } = this.#span
+    this.#span = this.#backwards ? { low, high: place + 1n } : { low: place, high }
+  }
+}

@@ -1,0 +1,250 @@
+import { EventLog } from '@goethe/core'
+import { silenceWarnings } from '@goethe/core/engine'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { steadyLevel } from '../../../core/tests-support/unsteady-level.js'
+import { applicationRole } from '../../tests-support/administration.js'
+import { answersOf, exportOf, move, problemsOf } from '../../tests-support/exports.js'
+import { begin, commit } from '../../tests-support/pending.js'
+import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
+import { releasedSchemaSql } from '../../tests-support/released-schema.js'
+import { useDatabase } from '../../tests-support/test-database.js'
+import { appendLate, may, textsOf } from '../../tests-support/times.js'
+import { nextOf } from '../../tests-support/workers.js'
+import { schemaSql } from '../index.js'
+
+describe.skipIf(!hasPostgres)('events that are out of order', () => {
+  const database = useDatabase()
+  const rowsOf = async (text: string): Promise<unknown[]> => (await database.pool.query(text)).rows
+
+  async function openLate(...days: number[]) {
+    const log = await database.open()
+    await appendLate(log, ...days)
+    return log
+  }
+
+  async function openOldSchema() {
+    onTestFinished(silenceWarnings('GOETHE_OLD_SCHEMA'))
+    const schema = database.newSchema()
+    await database.pool.query(releasedSchemaSql(schema))
+    return await database.open({ schema, createSchema: false })
+  }
+
+  test('move to a directory and back', async () => {
+    const [log, back] = [await openLate(4, 2, 6), await database.open()]
+    await using directory = await EventLog.open(steadyLevel())
+    await move(log, directory)
+    await move(directory, back)
+    expect(await answersOf(back)).toEqual(await answersOf(log))
+    for (const copy of [directory, back]) {
+      expect(await textsOf(copy)).toEqual(['2', '4', '6'])
+      expect(await copy.histogram('*')).toEqual(await log.histogram('*'))
+    }
+  })
+
+  test('leave no erased tag in a table or in its statistics', async () => {
+    const log = await openLate(4, 2)
+    await database.pool.query(`analyze ${log.schema}.time_entries`)
+    await log.redact('scans', { match: { tags: ['parcel:4'] }, reason: 'no', keepTags: ['depot'] })
+    expect(
+      await rowsOf(`select list from ${log.schema}.time_entries where list ~ 'parcel'`),
+    ).toEqual([{ list: 'tag parcel:2' }])
+    expect(
+      await rowsOf(`select from pg_stats where schemaname = '${log.schema}' and attname = 'list'`),
+    ).toEqual([])
+    await log.deleteTopic('scans')
+    for (const table of ['time_entries', 'time_totals'])
+      expect(await rowsOf(`table ${log.schema}.${table}`)).toEqual([])
+  })
+
+  describe('after damage', () => {
+    test.each([
+      ["delete from TABLE_entries where list = 'tag parcel:2'", /missing in the index of times/],
+      ["insert into TABLE_entries values ('log ', 1, 1)", /has an entry for event 1,/],
+      ['update TABLE_totals set bytes = 7', /totals of topic 'scans' are wrong/],
+      ['delete from TABLE_totals where count > 0', /wrong for the minute 2019-05-02T00:00Z/],
+    ])('verify finds it, and rebuild_times repairs it: %s', async (sql, problem) => {
+      const log = await openLate(2, 4)
+      await database.pool.query(sql.replace('TABLE', `${log.schema}.time`))
+      expect((await problemsOf(log)).join()).toMatch(problem)
+      await database.pool.query(`select ${log.schema}.rebuild_times()`)
+      expect(await problemsOf(log)).toEqual([])
+    })
+
+    test.each(['time_entries', 'time_totals'])('a restore without %s is refused', async (table) => {
+      const log = await openLate(2, 4)
+      await database.pool.query(
+        `truncate ${log.schema}.${table}; update ${log.schema}.spans set incarnation = 'restored'`,
+      )
+      await expect(log.append('scans', 'x')).rejects.toThrow(`"${table}" lacks rows`)
+      await database.pool.query(`select ${log.schema}.rebuild_times()`)
+      await log.append('scans', 'x')
+      expect(await textsOf(log)).toEqual(['2', '4'])
+    })
+  })
+
+  describe('in SQL', () => {
+    test('have their own times, and no hidden tags', async () => {
+      const { schema } = await openLate(4, 2)
+      expect(
+        await rowsOf(`select time, tags from ${schema}.events where type > '' order by id`),
+      ).toEqual([4, 2].map((day) => ({ time: may(day), tags: [`parcel:${day}`, 'depot:1'] })))
+      expect(await rowsOf(`table ${schema}.event_tags`)).toHaveLength(4)
+    })
+
+    test('a period uses indexes, and has each event once', async () => {
+      const log = await database.open()
+      await log.append('scans', '3', { time: may(3) })
+      await appendLate(log, 4, 2, 9)
+      const period = (day: number) => `select data from ${log.schema}.events_by_time
+        where time_ns >= ${log.schema}.id_at('2019-05-02Z') and time_ns < ${log.schema}.id_at('2019-05-0${day}Z')
+        order by time_ns, id`
+      expect(await rowsOf(period(9))).toEqual([{ data: 2 }, { data: 3 }, { data: 4 }])
+      expect(await rowsOf(`table ${log.schema}.events_by_time`)).toHaveLength(5)
+      const plan = JSON.stringify(await rowsOf(`explain ${period(9)}`))
+      expect(plan).toMatch(/Index Cond: [^"]*\(id >= /)
+      expect(plan).toMatch(/Index Cond: \(\(list = 'log '::text\) AND \(at >= /)
+    })
+
+    test('the upgrade keeps what each role may see', async () => {
+      const { schema } = await openOldSchema()
+      const { role, pool } = await applicationRole(database, schema)
+      await database.pool.query(`
+        create role ${schema}_report; create role ${schema}_guest;
+        grant usage on schema ${schema} to ${schema}_report, ${schema}_guest;
+        grant select on ${schema}.events to ${schema}_report;
+        grant select on all tables in schema ${schema} to ${schema}_guest;
+        alter view ${schema}.events set (security_barrier = true);
+        alter table ${schema}.tags enable row level security;
+        create policy own on ${schema}.tags to ${role} using (true);
+        create policy guest on ${schema}.tags for select to ${schema}_guest using (tag = 'public');
+        ${schemaSql({ schema })}`)
+      const log = await database.open({ schema }, pool)
+      await appendLate(log, 4, 2)
+      expect(await textsOf(log)).toEqual(['2', '4'])
+      const client = await begin(database.pool)
+      const countAs = async (name: string, relation: string) => {
+        await client.query(`set local role ${schema}_${name}`)
+        return (await client.query(`table ${schema}.${relation}`)).rowCount
+      }
+      expect(await countAs('report', 'events_by_time')).toBe(3)
+      expect(await countAs('guest', 'time_entries')).toBe(0)
+      expect(
+        await rowsOf(`select reloptions from pg_class where oid = '${schema}.events'::regclass`),
+      ).toEqual([{ reloptions: ['security_barrier=true'] }])
+    })
+  })
+
+  describe('on version 6 of the schema', () => {
+    const refusal = { code: 'GOETHE_FORMAT', message: expect.stringContaining('schema --apply') }
+
+    test('sorted times and those of the last moments work', async () => {
+      const log = await openOldSchema()
+      for (const day of [2, 4, 6]) await log.append('scans', String(day), { time: may(day) })
+      await log.append('live', 'live')
+      await log.append('live', 'moments late', { time: new Date(Date.now() - 5000) })
+      expect(await textsOf(log, { since: may(3) })).toEqual(['4', '6'])
+      expect((await log.seek('*', may(3), { nearest: 'closest' }))?.text()).toBe('4')
+      expect(await log.histogram('scans')).toHaveLength(3)
+      expect((await log.trim('scans', { before: may(4) })).count).toBe(1)
+      expect(await problemsOf(log)).toEqual([])
+    })
+
+    test('a time that would move is refused until the upgrade', async () => {
+      const log = await openOldSchema()
+      const [live, late] = [log.append('live', 'live'), log.append('scans', '4', { time: may(4) })]
+      await expect(late).rejects.toMatchObject(refusal)
+      await live
+      const client = await begin(database.pool)
+      const stage = () => log.within(client).append('scans', '2', { time: may(2) })
+      await expect(stage()).rejects.toMatchObject(refusal)
+      await client.query('rollback')
+      expect(await log.topics()).toEqual(['live'])
+
+      await database.pool.query(schemaSql({ schema: log.schema }))
+      await client.query('begin')
+      await stage()
+      await commit(client)
+      await log.append('scans', '1', { time: may(1) })
+      expect(await textsOf(log)).toEqual(['1', '2'])
+    })
+
+    test('a repetition gets its receipt, although its time has become late', async () => {
+      const log = await openOldSchema()
+      const calls = [{ idempotencyKey: 'scan' }, { producer: { id: 'van', sequence: 1 } }].map(
+        (options) => () => log.append('scans', '4', { time: may(4), ...options }),
+      )
+      for (const call of calls) await call()
+      await log.append('live', 'live')
+      for (const call of calls) expect((await call()).repeated).toBe(true)
+      const other = log.append('scans', '4', { time: may(4), idempotencyKey: 'other' })
+      await expect(other).rejects.toMatchObject(refusal)
+    })
+
+    test('an export with such events is refused, and one without is taken', async () => {
+      const [log, source] = [await openOldSchema(), await openLate(4)]
+      await expect(move(source, log)).rejects.toMatchObject(refusal)
+      await source.deleteTopic('scans')
+      await move(source, log)
+      expect(await log.topics()).toEqual(['live'])
+    })
+  })
+
+  describe.skipIf(!hasReleasedEngine)('beside the last release', () => {
+    async function openBoth(...days: number[]) {
+      const log = await openLate(...days)
+      const old = await released.openPostgresLog(database.pool, { schema: log.schema })
+      onTestFinished(() => old.close())
+      return { log, old }
+    }
+
+    test('it appends none, so it can still export its log', async () => {
+      const { log, old } = await openBoth()
+      const time = new Date(Date.now() - 5000)
+      await old.append('scans', 'x', { time })
+      await old.appendAll(
+        Array.from({ length: 4 }, () => ({ topic: 'scans', payloads: 'x', time })),
+      )
+      expect(await exportOf(old)).toEqual(await exportOf(log))
+    })
+
+    test('it reads and verifies them, and refuses to export them', async () => {
+      const { old } = await openBoth(4)
+      expect((await old.seek('scans', 'end'))?.tags).toEqual(['parcel:4', 'depot:1'])
+      expect(await problemsOf(old)).toEqual([])
+      await expect(exportOf(old)).rejects.toThrow(/out of order.*Upgrade Goethe/)
+    })
+
+    test('it recognizes their repetitions', async () => {
+      const { log, old } = await openBoth()
+      for (const options of [
+        { idempotencyKey: 'scan' },
+        { producer: { id: 'van', sequence: 1 } },
+      ]) {
+        const first = await log.append('scans', ['a', 'b'], { time: may(4), ...options })
+        const again = await old.append('scans', ['a', 'b'], { time: may(4), ...options })
+        expect(again).toMatchObject({ firstId: first.firstId, count: 2, repeated: true })
+      }
+    })
+
+    test('its redactions and trims keep the times, the lists and the totals', async () => {
+      const { log, old } = await openBoth(6, 4, 2)
+      await old.redact('scans', { match: { tags: ['parcel:4'] }, reason: 'no', keepTags: [] })
+      await old.trim('scans', { before: 2 })
+      expect(await textsOf(log)).toEqual(['2', ''])
+      expect(await problemsOf(log)).toEqual([])
+    })
+
+    test('its dead letters keep the time, also through a replay and a redaction', async () => {
+      const { log, old } = await openBoth(4)
+      const deliveries = old.consumer('scans', 'worker', { maxAttempts: 1, deadLetter: 'dead' })
+      await (await nextOf(deliveries)).nack()
+      await old.replayDeadLetters('dead')
+      await (await nextOf(deliveries)).nack()
+      await old.redact('scans', { match: { tags: ['parcel:4'] }, reason: 'no', keepTags: [] })
+      const letters = await log.read('dead').toArray()
+      const origin = { deadLetter: { time: may(4).toISOString() } }
+      expect(letters.map(({ metadata }) => metadata)).toMatchObject([origin, origin])
+    })
+  })
+})
