@@ -1,5 +1,6 @@
 /** The JSON Schemas of `append-routes.ts`. */
 import { count, eventAttributes, idSchema, object, queryItem, repeated, time } from './schemas.js'
+import { warningsProperty } from './answer-warning.js'
 
 const conditionProperties = {
   expect: {
@@ -152,4 +153,5 @@ export const receiptSchema = object({
   count,
   durability: { type: 'string', enum: ['memory', 'os', 'fsync'] },
   repeated: { type: 'boolean' },
+  ...warningsProperty,
 })

@@ -17,7 +17,6 @@ export type WarningCode =
   | 'GOETHE_OLD_HOLD'
   // Projections
   // Appends
-  | 'GOETHE_TIME_MOVED'
   | 'GOETHE_CLOCK_BEHIND'
   // Positions
   | 'GOETHE_REVERSED_PERIOD'
