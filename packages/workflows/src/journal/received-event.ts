@@ -6,14 +6,16 @@ import {
   bytesOfBase64,
   bytesOfText,
   checkedEventKey,
+  withTime,
 } from '@goethe/core/internal'
 
 export type ReceivedEvent = ReturnType<LogEvent['toJSON']>
 
 export function eventOfReceived(log: BasicLogApi, received: ReceivedEvent): LogEvent {
-  const { id, sequence, topic, type, tags = [], metadata } = received
+  const { id, sequence, topic, time, type, tags = [], metadata } = received
   const attributes = new EventAttributes(type, tags, metadata && JSON.stringify(metadata))
-  const event = new LogEvent(BigInt(id), sequence, topic, payloadOf(received), attributes)
+  const timed = withTime(attributes, BigInt(id), Date.parse(time))
+  const event = new LogEvent(BigInt(id), sequence, topic, payloadOf(received), timed)
   return (log as Partial<SchemaHooks>)[checkedEventKey]?.(event) ?? event
 }
 

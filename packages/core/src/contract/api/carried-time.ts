@@ -5,6 +5,5 @@ export const timeTagMark = '\u0005'
 
 /** The time of an event in UNIX milliseconds if it is out of order, and otherwise undefined. */
 export function carriedMs(attributes: EventAttributes | undefined): number | undefined {
-  const last = attributes?.storedTags.at(-1)
-  return last?.[0] === timeTagMark ? Number(last.slice(1)) : undefined
+  return (attributes as { readonly timeMs?: number } | undefined)?.timeMs
 }

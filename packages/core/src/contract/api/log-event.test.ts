@@ -1,5 +1,7 @@
+import { inspect } from 'node:util'
 import { expect, expectTypeOf, test } from 'vitest'
 import { reportOf } from '../../../tests-support/failure-report.js'
+import { withTime } from '../format/timed-attributes.js'
 import { EventAttributes } from './event-attributes.js'
 import { LogEvent } from './log-event.js'
 import type { EventOf } from './read-api.js'
@@ -76,3 +78,25 @@ test.each(['toMatchObject', 'toEqual'] as const)(
     }
   },
 )
+
+const late = (day: string): LogEvent =>
+  eventOf('7', withTime(attributes, BigInt(head.id), Date.parse(day)))
+
+test('each form of an event out of order has its time, and no hidden tag', () => {
+  const event = late('2018-01-01')
+  const time = '2018-01-01T00:00:00.000Z'
+  expect([event.toJSON(), event.toObject()]).toMatchObject(
+    [1, 2].map(() => ({ time, tags: ['order:17'] })),
+  )
+  expect(inspect(event)).toContain(time)
+  const { id, sequence, topic, payload, attributes: cloned } = structuredClone(event)
+  expect(cloned?.tags).toEqual(['order:17'])
+  expect(new LogEvent(id, sequence, topic, payload, cloned).time).toEqual(new Date(time))
+})
+
+test('a comparison tells events by their times, and its report shows them', () => {
+  expect(late('2018-01-01')).toEqual(late('2018-01-01'))
+  expect(late('2018-01-01')).not.toEqual(late('2018-01-02'))
+  const wanted = { time: new Date('2018-01-02') }
+  expect(reportOf(() => expect(late('2018-01-01')).toMatchObject(wanted))).toContain('2018-01-01')
+})

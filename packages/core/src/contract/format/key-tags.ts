@@ -2,6 +2,7 @@
  * The last event of an append stores its idempotency key as tags behind its own, so the key goes wherever the
  * event goes. These tags begin with a control character, which no caller can write or search for.
  */
+import { timeTagMark } from '../api/carried-time.js'
 import { EventAttributes } from '../api/event-attributes.js'
 
 /** The first characters of the tags; docs/internals/storage.md describes the rest. */
@@ -23,7 +24,18 @@ class KeyedAttributes extends EventAttributes {
   }
 
   override get storedTags(): readonly string[] {
-    return this.#storedTags
+    // A test framework's copy has no private fields.
+    return #storedTags in (this as object) ? this.#storedTags : this.tags
+  }
+}
+
+/** The time is an ordinary property, so that clones keep it, and comparisons in tests see it. */
+class TimedAttributes extends KeyedAttributes {
+  readonly timeMs: number
+
+  constructor(type: string | undefined, stored: readonly string[], json: string | undefined) {
+    super(type, stored, json)
+    this.timeMs = Number(stored[stored.length - 1]!.slice(1))
   }
 }
 
@@ -33,9 +45,11 @@ export function storedAttributes(
   tags: readonly string[],
   metadataJson: string | undefined,
 ): EventAttributes {
-  return tags.length > 0 && isHiddenTag(tags[tags.length - 1]!)
-    ? new KeyedAttributes(type, tags, metadataJson)
-    : new EventAttributes(type, tags, metadataJson)
+  if (tags.length === 0 || !isHiddenTag(tags[tags.length - 1]!))
+    return new EventAttributes(type, tags, metadataJson)
+  return tags[tags.length - 1]![0] === timeTagMark
+    ? new TimedAttributes(type, tags, metadataJson)
+    : new KeyedAttributes(type, tags, metadataJson)
 }
 
 /** The hidden tags that outlast a redaction. The digest of a key goes, because it could confirm a guess of the content. */

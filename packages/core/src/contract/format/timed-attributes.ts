@@ -10,7 +10,8 @@ export function withTime(
   id: bigint,
   ms: number | undefined,
 ): EventAttributes | undefined {
-  if (ms === undefined || ms === Number(id / nanosecondsPerMs)) return attributes
+  if (ms === undefined || Number.isNaN(ms) || ms === Number(id / nanosecondsPerMs))
+    return attributes
   const tags = [...(attributes?.tags ?? []), ...timeTags(ms, id, id)]
   return storedAttributes(attributes?.type, tags, attributes?.metadataJson)
 }
