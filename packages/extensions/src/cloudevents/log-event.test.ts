@@ -1,5 +1,5 @@
 import { LogEvent } from '@goethe/core'
-import { EventAttributes } from '@goethe/core/internal'
+import { EventAttributes, withTime } from '@goethe/core/internal'
 import { CloudEvent } from 'cloudevents'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -113,4 +113,22 @@ test('a payload that is a CloudEvent stays the data of an event with attributes 
   const event = cloudEventOf(logEvent(bytes(inner), 'Received'))
   expect(event.attributes.get('type')).toBe('Received')
   expect(jsonOfCloudEvent(event)).toContain(`"data":${inner}`)
+})
+
+test('an event out of order has its own time, unless its payload is a CloudEvent', () => {
+  const id = 1_769_860_800_000_000_001n
+  const attributes = withTime(undefined, id, Date.parse('2019-05-03'))
+  const of = (payload: string) =>
+    Object.fromEntries(
+      cloudEventOf(new LogEvent(id, 1, 'orders', bytes(payload), attributes)).attributes,
+    )
+  expect(of('Faust')).toMatchObject({ time: '2019-05-03T00:00:00.000Z' })
+  const whole = {
+    specversion: '1.0',
+    id: '7',
+    source: '/shop',
+    type: 'Paid',
+    time: '2018-01-01T00:00:00Z',
+  }
+  expect(of(JSON.stringify(whole))).toMatchObject(whole)
 })

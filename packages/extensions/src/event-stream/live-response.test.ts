@@ -99,6 +99,11 @@ describe('a page that names an old position', () => {
     expect(await received(requestOf(`?from=after:${oldId + 1n}`))).toEqual(['recent', 'new'])
   })
 
+  it('resumes if it has missed only an old event that has arrived recently', async () => {
+    const { lastId } = await log.append('orders', 'late', { time: '2019-05-03' })
+    expect(await received(requestOf(`?from=after:${lastId - 1n}`))).toEqual(['late', 'new'])
+  })
+
   it('resumes if the old events do not match', async () => {
     const match = { types: ['Placed'] }
     expect(await received(requestOf('?from=after:0'), { match })).toEqual(['recent', 'new'])

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
-import { originsOf } from '../format/dead-letter-origin.js'
+import { originOf, originalOf, originsOf } from '../format/dead-letter-origin.js'
+import { redactedEvent, redactionMark } from '../format/redaction-mark.js'
+import { withTime } from '../format/timed-attributes.js'
 import { deadLetterPart, textOfError } from './dead-letter.js'
 
 const circular = new Error('again')
@@ -39,4 +41,26 @@ test('a letter that goes in a circle keeps its latest origins, and the first of 
   const origins = originsOf(event)
   expect(origins.map(({ id }) => Number(id))).toEqual([99, 98, 97, 96, 95, 94, 93, 92, 2, 1, 0])
   expect(origins.at(-1)!.before).toBe('of the program')
+})
+
+test('only the letter of an event out of order names its time, which outlasts a redaction', () => {
+  const id = 1_556_841_600_000_000_007n
+  const given = { consumer: 'worker', topics: 'scans', attempts: 1, error: undefined }
+  const letterOf = (day: string): LogEvent => {
+    const event = new LogEvent(
+      id,
+      1,
+      'scans',
+      new Uint8Array(1),
+      withTime(undefined, id, Date.parse(day)),
+    )
+    const { attributes } = deadLetterPart(event, 'failed', given)
+    return new LogEvent(id + 1n, 1, 'failed', event.payload, attributes![0])
+  }
+  expect(originOf(letterOf('2019-05-03'))).not.toHaveProperty('time')
+  const letter = letterOf('2018-01-01')
+  expect(letter.time).toEqual(new Date('2019-05-03'))
+  const redacted = redactedEvent(letter, redactionMark(new Date(0), 'asked'), [])!
+  for (const one of [letter, redacted])
+    expect(originalOf(one)?.time).toEqual(new Date('2018-01-01'))
 })

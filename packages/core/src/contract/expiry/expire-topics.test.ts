@@ -171,3 +171,11 @@ test.for<[unknown, object, string]>([
 ])('the prefix %j with %j is refused', async ([prefix, options, message]) => {
   await expect(expire(options, log, prefix as string)).rejects.toThrow(message)
 })
+
+test('an event out of order expires by its receipt', async () => {
+  await log.append('s-old', 'a', { time: new Date(Number(clock.now() / 1_000_000n) + 30_000) })
+  clock.advance(100)
+  await log.append('s-late', 'a', { time: '2019-05-03' })
+  await expireTopics(log, 's-', { ageMs: 50, clock, deleteEmpty: true })
+  expect(await log.topics()).toEqual(['s-late'])
+})
