@@ -106,11 +106,14 @@ describe.skipIf(!hasPostgres)('a move', () => {
   const database = useDatabase()
   checkQueues(database)
 
-  async function open(engine: string): Promise<{ log: EventLogApi; clock: ManualClock }> {
+  async function open(
+    engine: string,
+    holdScheduled = false,
+  ): Promise<{ log: EventLogApi; clock: ManualClock }> {
     const clock = manualClock()
     const log = await (engine === 'postgres'
-      ? database.open({ clock })
-      : EventLog.open(steadyLevel(), { clock }))
+      ? database.open({ clock, holdScheduled })
+      : EventLog.open(steadyLevel(), { clock, holdScheduled }))
     onTestFinished(() => log.close())
     return { log, clock }
   }
@@ -347,7 +350,8 @@ describe.skipIf(!hasPostgres)('a move', () => {
 
   test.each(names.filter((name) => name.endsWith('export')))('takes %s', async (name) => {
     const bytes = new Uint8Array(readFileSync(new URL(name, fixtures)))
-    const [{ log }, { log: copy }] = [await open('directory'), await open('postgres')]
+    // Some fixtures are ahead of the clock, and each log would restart their recurrences at a moment of its own.
+    const [{ log }, { log: copy }] = [await open('directory', true), await open('postgres', true)]
     const { lastId, point } = await log.importFrom(sourceOf([bytes]))
     expect(await copy.importFrom(sourceOf([bytes]))).toMatchObject({
       lastId,
