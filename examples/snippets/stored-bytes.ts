@@ -10,10 +10,7 @@ export async function storedBytes(): Promise<Map<string, Uint8Array>> {
   vi.stubGlobal('crypto', {
     getRandomValues: (bytes: Uint8Array) => bytes.map((_, index) => index),
   })
-  const database = new MemoryLevel<Uint8Array, Uint8Array>({
-    keyEncoding: 'view',
-    valueEncoding: 'view',
-  })
+  const database = newDatabase()
   const log = await EventLog.open(database, { clock: manualClock() })
   await fill(log)
   vi.unstubAllGlobals()
@@ -25,7 +22,26 @@ export async function storedBytes(): Promise<Map<string, Uint8Array>> {
   }
   for (const [type, frame] of await frames(log)) named.set(`${type} frame`, frame)
   await log.close()
+  return new Map([...named, ...(await timeEntries())])
+}
+
+/** The entries of another log, which has an event out of order. */
+async function timeEntries(): Promise<Map<string, Uint8Array>> {
+  const database = newDatabase()
+  await using log = await EventLog.open(database, { clock: manualClock() })
+  await log.append('orders', 'Faust')
+  await log.append('orders', 'Goetz', { time: '2025-12-31' })
+  const entries = (await database.iterator().all()).filter(([key]) => nameOf(key) === 'times')
+  const named = new Map<string, Uint8Array>()
+  for (const [at, [key, value]] of entries.entries()) {
+    const name = ['note', 'last id'][at]
+    named.set(`times ${name} key`, key).set(`times ${name} value`, value)
+  }
   return named
+}
+
+function newDatabase(): MemoryLevel<Uint8Array, Uint8Array> {
+  return new MemoryLevel<Uint8Array, Uint8Array>({ keyEncoding: 'view', valueEncoding: 'view' })
 }
 
 async function fill(log: EventLog): Promise<void> {

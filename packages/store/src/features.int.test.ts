@@ -29,14 +29,23 @@ async function contentOf(log: EventLog) {
       retrying,
     ]),
     waiting: JSON.parse(JSON.stringify(await log.scheduled('*'))) as unknown,
+    times: JSON.parse(JSON.stringify(await timesOf(log))) as unknown,
     features: log.status().features,
     problems: await problemsOf(log),
   }
 }
 
+async function timesOf(log: EventLog) {
+  const period = await log.read('orders', { since: new Date(0) }).toArray()
+  return {
+    period: period.map(({ sequence, time }) => [sequence, time]),
+    days: await log.histogram('orders', { interval: '1d' }),
+  }
+}
+
 async function expectedOf(feature: string) {
   const content = JSON.parse(await readFile(join(fixtures, feature, 'content.json'), 'utf8'))
-  const optional = { work: expect.any(Array), waiting: [] }
+  const optional = { work: expect.any(Array), waiting: [], times: expect.any(Object) }
   return { ...optional, ...content, features: expect.arrayContaining([feature]), problems: [] }
 }
 

@@ -61,3 +61,7 @@ export const passedEventsMax = 8
 
 /** About the longest time for which an event has its id, but readers do not see it yet. */
 export const commitMsMax = 1000
+
+/** For so many combinations of topics and query, a log remembers so many spans of ids without an event in order. */
+export const passedSelectionsMax = 256
+export const passedSpansMax = 16

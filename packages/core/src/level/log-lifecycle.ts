@@ -24,6 +24,7 @@ export class LogLifecycle {
       await this.#parts.history.load()
       await this.#parts.earlyRetentions.load()
       await labels.load(format.has('attributes'))
+      await this.#parts.times.load(format.has('times'))
       await this.#parts.erasures.load()
     } catch (error) {
       feed.close()
@@ -53,6 +54,7 @@ export class LogLifecycle {
     retention.start()
     labelMerges.start()
     blockMerges.start()
+    this.#parts.timeMerges.start()
     this.findWaiting()
   }
 
@@ -108,6 +110,7 @@ export class LogLifecycle {
     await retention.close()
     await labelMerges.close()
     await blockMerges.close()
+    await this.#parts.timeMerges.close()
     await this.#parts.packs.close()
     await groups.close(closedError())
     await this.#parts.reports.settled()

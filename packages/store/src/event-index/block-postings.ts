@@ -1,17 +1,19 @@
-/** Derives the postings of a block: one for its topic, one for the log, and one for each tag of each event. */
+/** Derives the postings of a block: one for its topic, one for the log, and one for each tag of each event, except its time. */
 import {
   Block,
   BlockError,
   EventWalk,
   checksumOfBlock,
   crc32OfBlock,
+  timeTagMarks,
   uint64BigEndian,
 } from '@goethe/core/internal'
 import type { ValuePlace } from '../format/pointer.js'
-import { type LabelHashes, topicLabel } from './label-hashes.js'
+import { type LabelHashes, disorderedLabel, isHiddenTag, topicLabel } from './label-hashes.js'
 import {
   allBlocks,
   copyId,
+  disorderedTags,
   field,
   postingWords,
   putId,
@@ -24,6 +26,9 @@ export const idBytes = 8
 
 /** Events of larger blocks are read with their whole block. Today's tagged blocks have up to 20 KiB. */
 export const excerptedBlockBytesMax = 60 * 1024
+
+const timeMark = timeTagMarks.time.charCodeAt(0)
+const isTimeTag = (bytes: Uint8Array, from: number): boolean => bytes[from] === timeMark
 
 export class BlockPostings {
   readonly #hashes: LabelHashes
@@ -87,6 +92,7 @@ export class BlockPostings {
     const walk = this.#walk
     const { count, bytes } = block
     const hasExcerpts = isPlaced && count > 1 && bytes.length <= excerptedBlockBytesMax
+    let hasDisorder = false
     for (let index = 0; index < count; index++) {
       walk.seek(index)
       if (walk.tagCount === 0) continue
@@ -97,10 +103,21 @@ export class BlockPostings {
       posting[field.event] =
         ((end > 0 ? index : wholeBlock) << 16) | (walk.withType(this.#hashes.type) ?? 0)
       posting[field.checksum] = end > 0 ? checksumOfBlock(this.#excerpt, end) : 0
-      for (let tag = 0; tag < walk.tagCount; tag++) {
-        posting[field.label] = walk.withTag(tag, this.#hashes.tag)
+      const isDisordered = walk.withTag(walk.tagCount - 1, isTimeTag)
+      for (let tag = 0; tag < walk.tagCount - Number(isDisordered); tag++) {
+        const label = walk.withTag(tag, this.#hashes.tag)
+        const isApart = isDisordered && !walk.withTag(tag, isHiddenTag)
+        if (isApart && !hasDisorder) this.#markDisorder(add)
+        hasDisorder ||= isApart
+        posting[field.label] = isApart ? disorderedLabel(label) : label
         add(posting)
       }
     }
+  }
+
+  /** It is a posting of the current event, and comes before the others, so that no search finds too few. */
+  #markDisorder(add: (posting: Uint32Array) => void): void {
+    this.#posting[field.label] = disorderedTags
+    add(this.#posting)
   }
 }

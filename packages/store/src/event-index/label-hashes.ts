@@ -30,6 +30,16 @@ export function topicLabel(hash: number): number {
   return Math.max((hash >>> 1) & ~1, 4)
 }
 
+/** The label of a tag for events that are out of order. It differs, so that a read by time need not pass them. */
+export function disorderedLabel(label: number): number {
+  return label ^ 0x55555554
+}
+
+/** Hidden tags begin with a control character, and have one label for all events. */
+export function isHiddenTag(bytes: Uint8Array, from: number): boolean {
+  return bytes[from]! < 0x20
+}
+
 function hashOf(seed: number, bytes: Uint8Array, from: number, to: number): number {
   let hash = seed
   for (let at = from; at < to; at++) {

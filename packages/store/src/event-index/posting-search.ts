@@ -1,6 +1,6 @@
 /** Finds the postings for a topic or a query in all sources, without those of removed blocks. It reads no event. */
 import { type EventSearch, type Hit, putText } from '@goethe/core/internal'
-import { type LabelHashes, topicLabel } from './label-hashes.js'
+import { type LabelHashes, disorderedLabel, isHiddenTag, topicLabel } from './label-hashes.js'
 import {
   type Fetches,
   type PostingSource,
@@ -81,11 +81,11 @@ export class PostingSearch implements Fetches {
 
   /** An event must have all tags of an item, so the rarest one is enough to find it. */
   #pageOfItem({ types, tags }: NonNullable<EventSearch['items']>[number]): Page {
-    const { tag, type } = this.#hashes
+    const { type } = this.#hashes
     const typeHashes = types && new Set(types.map(({ bytes }) => type(bytes, 0, bytes.length)))
     let best: Page | undefined
     for (const { bytes } of tags) {
-      const page = this.#pageOf(tag(bytes, 0, bytes.length), typeHashes)
+      const page = this.#pageOfTag(bytes, typeHashes)
       const isBetter =
         best === undefined ||
         (page.horizon === best.horizon
@@ -94,6 +94,15 @@ export class PostingSearch implements Fetches {
       if (isBetter) best = page
     }
     return best!
+  }
+
+  #pageOfTag(bytes: Uint8Array, types: ReadonlySet<number> | undefined): Page {
+    const label = this.#hashes.tag(bytes, 0, bytes.length)
+    const page = this.#pageOf(label, types)
+    if (this.#search.onlyInOrder || isHiddenTag(bytes, 0) || !this.#sources.some(mayHaveDisorder))
+      return page
+    const { hits, horizon } = this.#pageOf(disorderedLabel(label), types)
+    return this.#ordered(page.hits.concat(hits), this.#nearer(page.horizon, horizon))
   }
 
   #pageOf(
@@ -174,6 +183,10 @@ export class PostingSearch implements Fetches {
     if (one === undefined || other === undefined) return one ?? other
     return isBefore(one, other, reverse) ? one : other
   }
+}
+
+function mayHaveDisorder(source: PostingSource): boolean {
+  return source.mayHaveDisorder
 }
 
 function isBefore(one: bigint, other: bigint, reverse: boolean): boolean {

@@ -10,6 +10,7 @@ import {
   postingWords,
   removalWords,
   unknownTags,
+  disorderedTags,
 } from '../format/posting.js'
 import { sortPostings } from './sort-postings.js'
 
@@ -23,6 +24,7 @@ interface Removal {
 export class RecentPostings implements PostingSource {
   removalCount = 0
   hasUnknownTags = false
+  mayHaveDisorder = false
   #words = new Uint32Array(0)
   #end = 0
   /** The offsets of the postings with the lowest and the highest id. */
@@ -59,6 +61,7 @@ export class RecentPostings implements PostingSource {
     if (this.#compare(at, this.#last) > 0) this.#last = at
     else if (this.#compare(at, this.#first) < 0) this.#first = at
     if (posting[field.label] === unknownTags) this.hasUnknownTags = true
+    else if (posting[field.label] === disorderedTags) this.mayHaveDisorder = true
   }
 
   /** Hides all postings so far of the block that a posting names. */

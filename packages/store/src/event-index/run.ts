@@ -13,6 +13,7 @@ import {
   postingWords,
   removalWords,
   unknownTags,
+  disorderedTags,
 } from '../format/posting.js'
 import {
   EventIndexDamage,
@@ -34,6 +35,7 @@ export class Run implements PostingSource {
   readonly firstId: bigint
   readonly lastId: bigint
   readonly hasUnknownTags: boolean
+  readonly mayHaveDisorder: boolean
   readonly pages: number
   /** The words of the removals, in their order. */
   readonly removals: Uint32Array
@@ -62,6 +64,7 @@ export class Run implements PostingSource {
     this.#fences = footer.subarray(footerField.fences, end)
     this.removals = footer.subarray(end)
     this.hasUnknownTags = this.#fences[field.label] === unknownTags
+    this.mayHaveDisorder = this.hasUnknownTags || this.#fences[field.label] === disorderedTags
   }
 
   /** Rejects with EventIndexDamage, and with the errors of the file system. */

@@ -29,6 +29,9 @@ export const wholeBlock = 0xffff
 /** The label of damaged blocks, which may have any tag. */
 export const unknownTags = 0
 
+/** The label of blocks that have tagged events out of order. Those tags have the labels of `disorderedLabel`. */
+export const disorderedTags = 1
+
 /** The label of every block. */
 export const allBlocks = 2
 
@@ -113,6 +116,8 @@ export interface PostingSource {
   readonly firstId: bigint
   readonly lastId: bigint
   readonly hasUnknownTags: boolean
+  /** False if it has no posting with the label `disorderedTags`. */
+  readonly mayHaveDisorder: boolean
   readonly removalCount: number
   /** Visits the postings of a label in their order. `from` has the label and the first id, as a posting does. */
   visit(from: Uint32Array, reverse: boolean, fetches: Fetches, visit: Visit): void

@@ -1,4 +1,7 @@
-/** The events of a read by time that are in order. An ordinary read finds them, and this stream drops the others. */
+/**
+ * The events of a read by time that are in order. An ordinary read finds them, and this stream drops the
+ * others. If a step ends with many of those, it jumps over the rest of their run.
+ */
 import type { LogEvent } from '../api/log-event.js'
 import { type CheckedQuery, queryOf } from '../arguments/event-query.js'
 import { type CheckedTopics, checkSelector } from '../arguments/position.js'
@@ -7,6 +10,7 @@ import { carriedMs, runOf, runTag } from '../format/time-tags.js'
 import { addEvents } from '../read/collect-events.js'
 import { bytesOfText } from '../text/utf8.js'
 import { orderedStepMax, passedEventsMax, timeStepBytesMax } from '../tuning.js'
+import type { PassedRuns } from './passed-runs.js'
 import { type Direction, type Place, firstIdAt, lower, placeOfId } from './places.js'
 import { type IdReads, type Step, readOfIds } from './time-source.js'
 
@@ -16,6 +20,7 @@ export interface StreamOptions {
   readonly direction: Direction
   /** The read leaves out the events from this id on, which have arrived since its start. */
   readonly endId: bigint
+  readonly passed: PassedRuns
 }
 
 export class OrderedStream {
@@ -37,25 +42,37 @@ export class OrderedStream {
 
   /** Takes one step towards a bound. The first one reads `wanted` events, and the later ones grow. */
   async advance(goal: Place, wanted: number): Promise<void> {
-    const { direction, endId } = this.#options
+    const { direction, endId, passed } = this.#options
+    const { reverse } = direction
     const { low, high } = direction.between(this.reach, goal)
     const limit = (this.#limit = Math.min(4 * this.#limit || wanted, orderedStepMax))
-    const ids = { low: firstIdAt(low), high: lower(firstIdAt(high), endId) }
+    const span = { low: firstIdAt(low), high: lower(firstIdAt(high), endId) }
+    const ids = passed.rest(this.#options, span, reverse)
     const all: LogEvent[] = []
-    const isWhole =
-      ids.low >= ids.high || (await this.#read({ reverse: direction.reverse, limit, ...ids }, all))
+    const isWhole = ids.low >= ids.high || (await this.#read({ reverse, limit, ...ids }, all))
     this.events = all.filter(isInOrder)
     if (isWhole) this.reach = goal
-    else if (all.length > 0)
-      this.reach = direction.nearer(goal, direction.behind(placeOfId(await this.#passedId(all))))
+    if (isWhole || all.length === 0) return
+    const isInRun = all.length >= passedEventsMax && !all.slice(-passedEventsMax).some(isInOrder)
+    const id = isInRun ? await this.#endOfRun(all.at(-1)!) : all.at(-1)!.id
+    this.reach = direction.nearer(goal, direction.behind(placeOfId(id)))
+    if (!isInRun) return
+    // Another run may follow soon.
+    this.#limit = passedEventsMax / 4
+    if (this.events.length === 0)
+      passed.add(
+        this.#options,
+        direction.between(reverse ? ids.high : ids.low, direction.behind(id)),
+      )
   }
 
   /** Adds the events of a step to `all`. Resolves with false if the span may have more. */
   async #read(step: Step, all: LogEvent[]): Promise<boolean> {
     const { topics, match } = this.#options
+    const read = { onlyInOrder: true, ...readOfIds(topics, match, step) }
     let bytes = 0
     try {
-      for await (const ranges of this.#byId.read(readOfIds(topics, match, step)).blocks()) {
+      for await (const ranges of this.#byId.read(read).blocks()) {
         for (const range of ranges) {
           addEvents(all, range, step.reverse)
           bytes += range.heldBytes
@@ -71,13 +88,9 @@ export class OrderedStream {
     return all.length < step.limit
   }
 
-  /** The id up to which a step has come. If it ends with many events of a run, it jumps over the rest of that. */
-  async #passedId(all: readonly LogEvent[]): Promise<bigint> {
+  /** The last id of an event's run, in the direction of the read. */
+  async #endOfRun({ id, attributes }: LogEvent): Promise<bigint> {
     const { topics, direction, endId } = this.#options
-    const { id, attributes } = all.at(-1)!
-    if (all.length < passedEventsMax || all.slice(-passedEventsMax).some(isInOrder)) return id
-    // Another run may follow soon.
-    this.#limit = passedEventsMax / 4
     const kind = topics.type === 'topic' ? 'topicRun' : 'logRun'
     const firstId = runOf(attributes!, kind)
     if (direction.reverse) return firstId

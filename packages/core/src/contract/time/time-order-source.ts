@@ -9,7 +9,7 @@ import type { ListedOptions } from './listed-stream.js'
 import type { Period } from './period.js'
 import { Direction, type Place, type Span, placeOf } from './places.js'
 import { TimeMerge } from './time-merge.js'
-import type { TimeSource } from './time-source.js'
+import type { TimeContext, TimeSource } from './time-source.js'
 
 export class TimeOrderSource implements RangeSource<AnyRange> {
   isTorn = false
@@ -31,7 +31,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
   #isClosed = false
 
   static async open(
-    source: TimeSource,
+    source: TimeContext,
     period: Period,
     disordered: readonly string[],
     form: RangeForm,
@@ -41,7 +41,14 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
     const direction = new Direction(form.reverse)
     const endId = (await source.byId.lastId()) + 1n
     const page = await period.page(source.byId, direction, disordered.length > 0)
-    const options = { topics, match: bounds.match, direction, endId, disordered }
+    const options = {
+      topics,
+      match: bounds.match,
+      direction,
+      endId,
+      disordered,
+      passed: source.passed,
+    }
     return new TimeOrderSource(source, options, page, form, bounds)
   }
 

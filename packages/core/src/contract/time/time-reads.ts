@@ -33,21 +33,22 @@ import { plainTopicOf, seekByReads } from '../read/seek-by-reads.js'
 import { checkSeek } from '../read/seek-options.js'
 import { type StarLog, isStarTopic, readStarTopic } from '../read/star-topics.js'
 import { inOrderOr } from './choice.js'
+import { PassedRuns } from './passed-runs.js'
 import { Period, isPeriod } from './period.js'
 import { PeriodRanges } from './period-ranges.js'
 import { countByTime } from './time-counts.js'
 import { seekByTime } from './time-seek.js'
-import type { TimeSource } from './time-source.js'
+import type { TimeContext, TimeSource } from './time-source.js'
 
 export type ReadingLog = StarLog & Pick<BasicLogApi, 'read' | 'cursor'>
 
 export class TimeReads<Range extends EventRange<Range> & AnyRange> {
   readonly #log: ReadingLog
-  readonly #source: TimeSource<Range>
+  readonly #source: TimeSource<Range> & TimeContext
 
   constructor(log: ReadingLog, source: TimeSource<Range>) {
     this.#log = log
-    this.#source = source
+    this.#source = { byId: source.byId, lists: source.lists, passed: new PassedRuns() }
   }
 
   /** See `EventLogApi.read`. */

@@ -3,18 +3,23 @@ import type { CheckedSeek } from '../read/seek-options.js'
 import type { ListedOptions } from './listed-stream.js'
 import { Direction, type Place, endOfTime, msOfPlace, placeAt, placeOfTime } from './places.js'
 import { TimeMerge } from './time-merge.js'
-import type { TimeSource } from './time-source.js'
+import type { TimeContext } from './time-source.js'
 
 /** Finds the event nearest to a time, in topics that have events out of order. */
 export async function seekByTime(
-  source: TimeSource,
+  source: TimeContext,
   selection: Pick<ListedOptions, 'topics' | 'match' | 'disordered'>,
   time: bigint,
   nearest: CheckedSeek['nearest'],
 ): Promise<LogEvent | undefined> {
   const endId = (await source.byId.lastId()) + 1n
   const first = (low: Place, high: Place, reverse: boolean): Promise<LogEvent | undefined> => {
-    const options = { direction: new Direction(reverse), endId, ...selection }
+    const options = {
+      direction: new Direction(reverse),
+      endId,
+      passed: source.passed,
+      ...selection,
+    }
     return new TimeMerge(source, options, { low, high }).first()
   }
   if (nearest === 'previous') return await first(0n, placeOfTime(time + 1n), true)

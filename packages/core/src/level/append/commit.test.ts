@@ -1,5 +1,3 @@
-import { Disorder } from './disorder.js'
-import { TimeTotals } from '../store/time-totals.js'
 import { describe, expect, it } from 'vitest'
 import { LogModel, type ModelPart } from '../../../tests-support/log-model.js'
 import type { Random } from '../../../tests-support/random.js'
@@ -8,10 +6,13 @@ import type { Receipt } from '../../contract/api/append-api.js'
 import type { AppendPart } from '../../contract/append/append-part.js'
 import { Block, blockHeaderBytes, payloadBytesInBlock } from '../../contract/format/block.js'
 import { decodeCommit } from '../format/commit-record.js'
+import { type ListedEvent, listedEventsOf } from '../times/listed-event.js'
+import { decodeNote, kindOf } from '../times/time-records.js'
+import { Runs } from './event-times.js'
 import { type CommitPlan, planCommit } from './commit.js'
 import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { keyspaces, trailingId } from '../store/keyspace.js'
-import { blockBytesMax } from '../tuning.js'
+import { blockBytesMax, labelledBlockBytesMax } from '../tuning.js'
 import { ProducerResults } from '../../contract/format/producers.js'
 import type { Store } from '../store/store.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
@@ -52,10 +53,8 @@ class PlannedLog {
       stateOf: (topic) => this.state(topic),
       forAttributes: () => [],
       forTimes: () => [],
-      disorder: new Disorder({
-        shares: new TimeTotals({ keyspaces: spaces } as Store, this.intervalNs),
-        note: () => undefined,
-      }),
+      runs: new Runs(),
+      timesRefusal: () => undefined,
       conflictWith: () => undefined,
       headInFlight: () => undefined,
       producerResults: (topic, id) => this.producers.get(`${topic}:${id}`) ?? ProducerResults.none,
@@ -67,6 +66,7 @@ class PlannedLog {
     const fresh: Block[] = []
     const keys = new Set<string>()
     let named: string[] | undefined
+    let noted: ListedEvent[] = []
     for (const operation of plan.operations) {
       expect(operation.type).toBe('put')
       const { key, value } = operation as unknown as { key: Uint8Array; value: Uint8Array }
@@ -92,13 +92,16 @@ class PlannedLog {
         const state = this.state(spaces.topics.text(key))
         expect(state.record).toBeUndefined()
         state.record = decodeTopicRecord(value)
-      } else {
+      } else if (spaces.times.owns(key)) {
+        if (kindOf(spaces.times, key) === 'c') noted = decodeNote(value)
+      } else if (!spaces.labels.owns(key)) {
         const { topic, name: id } = spaces.producers.names(key)
         this.producers.set(`${topic}:${id}`, new ProducerResults(value))
       }
     }
     fresh.sort((first, second) => (first.firstId < second.firstId ? -1 : 1))
     expect(named ?? []).toEqual(fresh.map(({ topic, lastId }) => `${topic} ${lastId}`))
+    expect(noted).toEqual(fresh.flatMap((block) => listedEventsOf(block)))
     for (const { topic, lastId, lastSequence } of fresh) {
       Object.assign(this.state(topic), { lastId, lastSequence })
     }
@@ -194,7 +197,17 @@ function checkBlocks(blocks: readonly Block[], before: bigint, interval: bigint)
     const next = blocks[at + 1]
     const isAdjacent = next?.topic === block.topic && next.firstId === block.lastId + 1n
     if (!isAdjacent || next.firstId / interval !== block.lastId / interval) continue
-    const first = payloadBytesInBlock(next.events()[0]!.payload.length)
+    const { payload, attributes } = next.events()[0]!
+    const first = payloadBytesInBlock(payload.length)
+    // Events that are out of order have attributes, which end a block earlier.
+    if (block.hasAttributes || attributes !== undefined) {
+      const sizes = [...block.events(), next.events()[0]!].map(
+        (event) => payloadBytesInBlock(event.payload.length) + (event.attributes?.size ?? 0),
+      )
+      const bytes = sizes.reduce((sum, size) => sum + size, blockHeaderBytes)
+      expect(bytes).toBeGreaterThan(labelledBlockBytesMax)
+      continue
+    }
     expect(block.bytes.length + first).toBeGreaterThan(blockBytesMax)
     expect(block.bytes.length).toBeGreaterThan(blockHeaderBytes)
   }

@@ -11,7 +11,7 @@ import { keyspaces } from '../store/keyspace.js'
 const startMs = Date.parse('2024-03-01')
 
 /** Pairs of events have the same time, and an hour has 240 events. */
-function entriesOf(count: number, topicAt = (at: number) => (at % 300 < 290 ? 'a' : 'b')) {
+function entriesOf(count: number, topicAt = (at: number): string => (at % 300 < 290 ? 'a' : 'b')) {
   return Array.from({ length: count }, (_, at): AppendEntry => {
     const labels = at % 7 === 0 && at > 240 ? { type: 'Seventh', tags: [`n:${at}`] } : {}
     const time = new Date(startMs + (at >> 1) * 30_000)

@@ -1,9 +1,12 @@
 /** Describes topics. A list asks for many neighbours at once, and one scan of the time index answers for them. */
-import type { TopicDescription } from '../../contract/api/topic-api.js'
+import type { EventPlace, TopicDescription } from '../../contract/api/topic-api.js'
+import { isGoetheError } from '../../contract/errors.js'
+import type { TimeLists } from '../../contract/time/time-source.js'
 import { TopicState, type TopicStates } from '../state/topic-state.js'
 import { compareBytes, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
+import type { Positions } from './positions.js'
 import { readTimeIndexEntry } from './time-index.js'
 import { describeTopic, existingTopic, topicRecords } from './topic-catalog.js'
 
@@ -16,18 +19,39 @@ const entriesPerTopic = 32
 export class TopicDescriptions {
   readonly #store: Store
   readonly #states: TopicStates
+  readonly #lists: TimeLists
+  readonly #positions: Positions
   /** The topics that were asked for in this turn. */
   #next: { topics: Set<string>; found: Promise<Map<string, TopicState>> } | undefined
 
-  constructor(store: Store, states: TopicStates) {
+  constructor(store: Store, states: TopicStates, lists: TimeLists, positions: Positions) {
     this.#store = store
     this.#states = states
+    this.#lists = lists
+    this.#positions = positions
   }
 
   /** Rejects with GOETHE_TOPIC_NOT_FOUND. */
   async describe(topic: string): Promise<TopicDescription> {
     const scanned = this.#states.peek(topic) === undefined ? await this.#scanned(topic) : undefined
-    return describeTopic(this.#store, scanned ?? (await existingTopic(this.#states, topic)))
+    const state = scanned ?? (await existingTopic(this.#states, topic))
+    const description = await describeTopic(this.#store, state)
+    const topics = { type: 'topic', topic } as const
+    if (this.#lists.orderOf(topics) === 'ordered') return description
+    if ((await this.#lists.disorderedTopics(topics, 1)).length === 0) return description
+    for (const place of [description.first, description.last])
+      if (place !== undefined) place.time = await this.#timeOf(topic, place)
+    return description
+  }
+
+  /** Of an event that is gone or damaged, only the time of its id is known. */
+  async #timeOf(topic: string, { id, time }: EventPlace): Promise<Date> {
+    try {
+      return (await this.#positions.readOne(topic, id))?.time ?? time
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_CORRUPT')) return time
+      throw error
+    }
   }
 
   async #scanned(topic: string): Promise<TopicState | undefined> {

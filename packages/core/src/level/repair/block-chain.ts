@@ -73,6 +73,7 @@ export class BlockChain {
     for (const block of first.isMerged || kept.from > 0 ? partsOf(kept) : [first]) {
       if (block.hasAttributes) features.add('attributes')
       if (block.attributes?.hasKeys) features.add('idempotency')
+      if (block.attributes?.hasTimes) features.add('times')
       await target.put(appendId(keyspaces.events.topicPrefix(topic), block.lastId), block.bytes)
       await order.add(topic, block, block.attributes?.hashes())
       await writeErasureNotes(this.#rebuild, block, this.#survey.lastId)

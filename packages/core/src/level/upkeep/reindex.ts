@@ -1,16 +1,18 @@
 /**
- * Rebuilds the time index from the blocks, after its interval changed or an earlier rebuild
- * was interrupted. The meta entry says 'not complete' before the rebuild and 'complete' after it.
+ * Rebuilds the time index and the `times` sublevel from the blocks, after the interval changed or an earlier
+ * rebuild was interrupted. The meta entry says 'not complete' before the rebuild and 'complete' after it.
  */
 import { timeIndexEntriesOf } from '../format/block-intervals.js'
 import { encodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { BatchWriter } from '../store/batch-writer.js'
-import { type TimeIndexMeta, timeIndexMetaOperation } from '../store/meta.js'
+import { type TimeIndexMeta, readMeta, timeIndexMetaOperation } from '../store/meta.js'
 import type { Store } from '../store/store.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { decodeBlock } from '../read/topic-scan.js'
 import { reading } from '../store/stored-entry.js'
 import { TopicState } from '../state/topic-state.js'
+import { hasFeature } from '../../contract/format/features.js'
+import { rebuildTimes } from './rebuild-times.js'
 
 const operationsPerBatch = 1000
 
@@ -42,6 +44,7 @@ export async function reindex(store: Store, index: TimeIndexMeta): Promise<void>
       await batch.put(state.indexKey(entry.start), encodeTimeIndexEntry(entry))
     }
   }
+  if (hasFeature((await readMeta(store))!.format, 'times')) await rebuildTimes(batch, intervalNs)
   await batch.add([timeIndexMetaOperation(store, { ...index, complete: true })])
   await batch.flush()
 }

@@ -11,6 +11,7 @@ import {
   deletedTopicsMax,
   rewrittenBytesMax,
   sharesPerTrimStep,
+  trimmedTimesMax,
   trimmedTopicsMax,
 } from '../../tuning.js'
 import type { TrimContext } from '../trim-context.js'
@@ -130,7 +131,12 @@ export class TrimQueue {
     const { states, throttle } = this.#context
     const parts = new Map<Waiting, StepPart>()
     const topics = new Set<string>()
-    const room = { blocks: deletesPerBatch, bytes: rewrittenBytesMax, deletions: deletedTopicsMax }
+    const room = {
+      blocks: deletesPerBatch,
+      bytes: rewrittenBytesMax,
+      deletions: deletedTopicsMax,
+      times: trimmedTimesMax,
+    }
     const share = Math.ceil(deletesPerBatch / Math.min(queue.size, sharesPerTrimStep))
     throttle.begin()
     for (const waiting of queue) {
@@ -145,6 +151,7 @@ export class TrimQueue {
         const plan = await planTrim(this.#context, state, order.throughId, blocksMax)
         parts.set(waiting, { order, plan })
         room.blocks -= plan?.gone.length ?? 0
+        room.times -= plan?.disordered.length ?? 0
         room.bytes -= plan?.rewrittenBytes ?? 0
         if (order.deletion !== undefined && plan?.isLast !== false) room.deletions--
       } catch (error) {

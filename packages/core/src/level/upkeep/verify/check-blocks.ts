@@ -24,6 +24,9 @@ interface FoundBlock {
   lastId: bigint
   /** True if the block has attributes or is merged: readers then need more than its name to find its events. */
   isSearched: boolean
+  /** Undefined if it is damaged. */
+  block: Block | undefined
+  trimmedId: bigint
 }
 
 /** The progress of the check of a topic's blocks. */
@@ -74,7 +77,8 @@ export async function* checkBlocks(
       return read
     })
     const isSearched = block instanceof Block && (block.hasAttributes || block.isMerged)
-    yield { type: 'block', topic, lastId: id, isSearched }
+    const intact = block instanceof Error ? undefined : block
+    yield { type: 'block', topic, lastId: id, isSearched, block: intact, trimmedId: walk.trimmedId }
     if (block instanceof Error) {
       if (walk.lastSequence >= 0) damage = await reads.damageAround({ topic, lastId: id })
       const place = damage === undefined ? '' : `; this costs ${rangeText(damage)}`

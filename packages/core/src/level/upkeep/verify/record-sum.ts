@@ -4,21 +4,22 @@
  * 2^32, different records have the same sum.
  */
 export class RecordSum {
-  #count = 0
+  count = 0
   #sum = 0
 
-  add(topic: string, id: bigint, sequence = 0): void {
+  /** The record counts `times` times, which may be negative. */
+  add(topic: string, id: bigint, sequence = 0, times = 1): void {
     let hash = 0x811c9dc5
     for (let at = 0; at < topic.length; at++) hash = mixed(hash, topic.charCodeAt(at))
     hash = mixed(hash, Number(BigInt.asUintN(32, id)))
     hash = mixed(hash, Number(BigInt.asUintN(32, id >> 32n)))
     hash = mixed(hash, sequence % 2 ** 32)
-    this.#count++
-    this.#sum = (this.#sum + hash) >>> 0
+    this.count += times
+    this.#sum = (this.#sum + Math.imul(hash, times)) >>> 0
   }
 
   equals(other: RecordSum): boolean {
-    return this.#count === other.#count && this.#sum === other.#sum
+    return this.count === other.count && this.#sum === other.#sum
   }
 }
 

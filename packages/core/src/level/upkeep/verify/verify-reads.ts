@@ -35,6 +35,8 @@ export class VerifyReads {
   readonly #snapshot: ReturnType<Store['snapshot']>
   #known: { topic: string; record: Promise<TopicRecord | undefined> } | undefined
   #checked = 0
+  #hasWrites = false
+  readonly #onWrite = (): void => void (this.#hasWrites = true)
   /** Problems with unreadable entries that were not yielded yet. */
   #unreadable: Problem[] = []
 
@@ -42,6 +44,7 @@ export class VerifyReads {
     this.#store = store
     this.#signal = signal
     this.#snapshot = store.snapshot()
+    if (this.#snapshot === undefined) store.root.on('write', this.#onWrite)
   }
 
   get keyspaces(): Keyspaces {
@@ -53,7 +56,14 @@ export class VerifyReads {
     return this.#snapshot !== undefined
   }
 
+  /** True if all reads so far have seen the same entries, with or without a snapshot. */
+  async isUnchanged(): Promise<boolean> {
+    if (this.#snapshot === undefined) await this.#store.written()
+    return !this.#hasWrites
+  }
+
   async close(): Promise<void> {
+    this.#store.root.off('write', this.#onWrite)
     await this.#snapshot?.close()
   }
 

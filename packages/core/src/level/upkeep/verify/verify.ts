@@ -9,10 +9,12 @@
 import type { AbortSignalLike } from '../../../contract/api/abort-signal.js'
 import type { VerifyStep } from '../../../contract/api/upkeep-api.js'
 import type { Store } from '../../store/store.js'
+import type { StoreFormat } from '../../store/store-format.js'
 import { checkBlocks } from './check-blocks.js'
 import { checkCommits } from './check-commits.js'
 import { checkCursors } from './check-cursors.js'
 import { checkTimeIndex, compareInterval } from './check-time-index.js'
+import { TimesCheck } from './check-times.js'
 import { checkPacks } from './check-packs.js'
 import { checkLabels, checkRecords } from './check-records.js'
 import { RecordSum } from './record-sum.js'
@@ -24,12 +26,13 @@ import { damageError } from '../../../contract/errors.js'
 /** See `EventLog.verify`. */
 export async function* verifyLog(
   store: Store,
+  format: StoreFormat,
   intervalNs: bigint,
   signal: AbortSignalLike | undefined,
 ): AsyncGenerator<VerifyStep, undefined> {
   let first: string | undefined
   try {
-    for await (const step of checkStore(store, intervalNs, signal)) {
+    for await (const step of checkStore(store, format, intervalNs, signal)) {
       if (step.type === 'problem') first ??= step.message
       yield step
     }
@@ -42,6 +45,7 @@ export async function* verifyLog(
 
 async function* checkStore(
   store: Store,
+  format: StoreFormat,
   intervalNs: bigint,
   signal: AbortSignalLike | undefined,
 ): AsyncGenerator<VerifyStep> {
@@ -49,11 +53,13 @@ async function* checkStore(
   const reads = new VerifyReads(store, signal)
   const blocks = new RecordSum()
   const intervals = new RecordSum()
+  const times = new TimesCheck(reads, intervalNs)
   let isSearched = false
   try {
     for await (const step of checkBlocks(reads, intervalNs, 'events')) {
       if (step.type === 'block') {
         blocks.add(step.topic, step.lastId)
+        times.addBlock(step.block, step.trimmedId)
         isSearched ||= step.isSearched
       } else if (step.type !== 'interval') yield step
       else if (step.isTrimmed) yield* compareInterval(reads, step)
@@ -61,6 +67,7 @@ async function* checkStore(
     }
     yield* checkCommits(reads, blocks)
     yield* checkTimeIndex(reads, intervalNs, intervals)
+    if (times.hasEvents || format.has('times')) yield* times.run()
     yield* checkLabels(reads)
     if (isSearched) yield* checkSearches(reads)
     yield* checkCursors(reads)

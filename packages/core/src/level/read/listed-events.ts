@@ -1,0 +1,80 @@
+/** Reads the events that some entries name. It reads each block once, and copies the events, so they keep no block in memory. */
+import type { LogEvent } from '../../contract/api/log-event.js'
+import { type GoetheError, damagedRangeOf } from '../../contract/errors.js'
+import type { BlockRange } from '../../contract/format/block-range.js'
+import { ownEvents } from '../../contract/format/own-events.js'
+import { idOfPlace } from '../../contract/time/places.js'
+import type { TimeEntry } from '../../contract/time/time-source.js'
+import { isDamage } from '../times/section-reads.js'
+
+type Fetched = LogEvent | GoetheError | undefined
+
+/** Resolves with the rest of the block that has a topic's first event from an id on. */
+export type BlockReader = (topic: string, id: bigint) => Promise<BlockRange | undefined>
+
+/** An event, and the index of its entry. */
+interface Wanted {
+  readonly id: bigint
+  readonly at: number
+}
+
+/** See `TimeLists.fetch`. */
+export async function fetchListed(
+  readBlock: BlockReader,
+  entries: readonly TimeEntry[],
+): Promise<Fetched[]> {
+  const ofTopics = new Map<string, Wanted[]>()
+  for (const [at, { topic, place }] of entries.entries()) {
+    if (!ofTopics.has(topic)) ofTopics.set(topic, [])
+    ofTopics.get(topic)!.push({ id: idOfPlace(place), at })
+  }
+  const fetched = new Array<Fetched>(entries.length).fill(undefined)
+  for (const [topic, wanted] of ofTopics) {
+    wanted.sort((one, other) => (one.id < other.id ? -1 : 1))
+    for (let next = 0; next < wanted.length;) {
+      try {
+        const range = await readBlock(topic, wanted[next]!.id)
+        next = range === undefined ? wanted.length : takeEvents(range, wanted, next, fetched)
+      } catch (error) {
+        if (!isDamage(error)) throw error
+        next = takeDamage(error, wanted, next, fetched)
+      }
+    }
+  }
+  return fetched
+}
+
+/** Returns the index of the first wanted event behind the block. */
+function takeEvents(
+  { block, firstId }: BlockRange,
+  wanted: readonly Wanted[],
+  from: number,
+  fetched: Fetched[],
+): number {
+  const [indexes, places]: [number[], number[]] = [[], []]
+  let next = from
+  for (; next < wanted.length && wanted[next]!.id <= block.lastId; next++) {
+    const { id, at } = wanted[next]!
+    const index = block.indexOf(id)
+    if (id < firstId || block.idAt(index) !== id) continue
+    indexes.push(index)
+    places.push(at)
+  }
+  for (const [number, event] of ownEvents(block.pick(indexes)).entries())
+    fetched[places[number]!] = event
+  return next
+}
+
+function takeDamage(
+  error: GoetheError,
+  wanted: readonly Wanted[],
+  from: number,
+  fetched: Fetched[],
+): number {
+  const { firstId, lastId } = damagedRangeOf(error) ?? { firstId: 0n, lastId: 0n }
+  let next = from
+  do {
+    if (wanted[next]!.id >= firstId) fetched[wanted[next]!.at] = error
+  } while (++next < wanted.length && wanted[next]!.id <= lastId)
+  return next
+}

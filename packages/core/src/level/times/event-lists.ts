@@ -1,0 +1,28 @@
+import { type ListedEvent, byTime } from './listed-event.js'
+
+/** The lists of some events in memory. Each is sorted when it is needed. */
+export class EventLists {
+  readonly #lists = new Map<number, ListedEvent[]>()
+  readonly #unsorted = new Set<number>()
+
+  add(event: ListedEvent): void {
+    for (let at = 0; at < event.lists.length; at++) {
+      // V8 needs no allocation for a signed number.
+      const hash = event.lists[at]! | 0
+      const list = this.#lists.get(hash)
+      if (list === undefined) this.#lists.set(hash, [event])
+      else if (byTime(list[list.push(event) - 2]!, event) > 0) this.#unsorted.add(hash)
+    }
+  }
+
+  /** The next call of `add` may change the result. */
+  get(hash: number): readonly ListedEvent[] {
+    const list = this.#lists.get(hash | 0) ?? []
+    return this.#unsorted.delete(hash | 0) ? list.sort(byTime) : list
+  }
+
+  /** In ascending order. */
+  hashes(): Uint32Array {
+    return Uint32Array.from(this.#lists.keys()).sort()
+  }
+}

@@ -1,0 +1,56 @@
+/** Reads and verifies the pages of a section. A result is undefined if a merge has replaced the section meanwhile. */
+import { RecordError } from '../../contract/format/record.js'
+import { type GoetheError, isGoetheError } from '../../contract/errors.js'
+import type { Store } from '../store/store.js'
+import { reading } from '../store/stored-entry.js'
+import { Page, decodeDirectory } from './time-pages.js'
+import { type SectionName, pageKey, sectionKey } from './time-records.js'
+
+export async function readDirectory(
+  store: Store,
+  section: SectionName,
+): Promise<Uint32Array | undefined> {
+  return (await readPieces(store, section, [0], decodeDirectory))?.[0]
+}
+
+/** The first page has the number 1. */
+export function readPages(
+  store: Store,
+  section: SectionName,
+  directory: Uint32Array,
+  numbers: readonly number[],
+): Promise<Page[] | undefined> {
+  return readPieces(store, section, numbers, (value, number) => new Page(value, directory, number))
+}
+
+/** Like `reading`. A replica learns of the damage, so that it can get another copy. */
+export function readingTimes<Result>(store: Store, key: Uint8Array, decode: () => Result): Result {
+  try {
+    return reading('times', key, undefined, decode)
+  } catch (error) {
+    if (isDamage(error)) store.noteDamage(error)
+    throw error
+  }
+}
+
+export function isDamage(error: unknown): error is GoetheError {
+  return isGoetheError(error, 'GOETHE_CORRUPT')
+}
+
+async function readPieces<Piece>(
+  store: Store,
+  section: SectionName,
+  numbers: readonly number[],
+  decode: (value: Uint8Array, number: number) => Piece,
+): Promise<Piece[] | undefined> {
+  const { times } = store.keyspaces
+  const keys = numbers.map((number) => pageKey(times, section, number))
+  const values = await store.getMany(keys)
+  if (values.includes(undefined) && !(await store.get(sectionKey(times, section)))) return undefined
+  return values.map((value, at) =>
+    readingTimes(store, keys[at]!, () => {
+      if (value === undefined) throw new RecordError('it is missing')
+      return decode(value, numbers[at]!)
+    }),
+  )
+}

@@ -1,0 +1,151 @@
+/**
+ * What memory has of the `times` sublevel: the notes with their events, and the list of the sections. It learns of them
+ * from the writes of the store, whoever made those.
+ */
+import { type GoetheError, copyOfError } from '../../contract/errors.js'
+import type { ByteCache } from '../byte-cache.js'
+import { hexadecimalKey, trailingId } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import { DisorderedTopics } from './disordered-topics.js'
+import { EventLists } from './event-lists.js'
+import type { ListedEvent } from './listed-event.js'
+import { isDamage, readDirectory, readingTimes } from './section-reads.js'
+import {
+  type Section,
+  type SectionName,
+  decodeNote,
+  decodeSection,
+  isSameSection,
+  kindOf,
+  sectionNameOf,
+} from './time-records.js'
+
+export class StoredTimes {
+  readonly topics: DisorderedTopics
+  /** Called when a note was added. */
+  onGrowth: () => void = () => undefined
+  readonly #store: Store
+  readonly #cache: ByteCache
+  #sections: readonly Section[] = []
+  readonly #notes = new Map<bigint, readonly ListedEvent[]>()
+  #notedEntries = 0
+  /** The lists of the notes, except those in `unlisted`. Only a read makes them. */
+  #noted: { readonly lists: EventLists; readonly unlisted: (readonly ListedEvent[])[] } | undefined
+  /** The notes and sections that cannot be read, by their keys. */
+  readonly #damage = new Map<string, GoetheError>()
+  /** Writes before the end of `load`, in their order; undefined after that. */
+  #pending: [key: Uint8Array, value: Uint8Array | undefined][] | undefined = []
+
+  /** `cache` keeps the directories of sections. */
+  constructor(store: Store, cache: ByteCache) {
+    this.#store = store
+    this.#cache = cache
+    this.topics = new DisorderedTopics(store)
+  }
+
+  /** In the order of the log. A write replaces the array. */
+  get sections(): readonly Section[] {
+    return this.#sections
+  }
+
+  /** By the ids of their commits, in the order of the log. */
+  get notes(): ReadonlyMap<bigint, readonly ListedEvent[]> {
+    return this.#notes
+  }
+
+  /** The number of entries that the events of the notes would have in a section. */
+  get notedEntries(): number {
+    return this.#notedEntries
+  }
+
+  /** The events of the notes that are on a list. A write may change the result. */
+  notedList(hash: number): readonly ListedEvent[] {
+    const { lists, unlisted } = (this.#noted ??= {
+      lists: new EventLists(),
+      unlisted: [...this.#notes.values()],
+    })
+    for (const events of unlisted.splice(0)) for (const event of events) lists.add(event)
+    return lists.get(hash)
+  }
+
+  /** Resolves with undefined if a merge has replaced the section. */
+  async directoryOf(section: Section): Promise<Uint32Array | undefined> {
+    const key = cacheKeyOf(section)
+    const known = this.#cache.get(key) as Uint32Array | undefined
+    if (known !== undefined) return known
+    const directory = await readDirectory(this.#store, section)
+    if (directory !== undefined && this.#sections.includes(section))
+      this.#cache.set(key, directory, 200 + directory.byteLength)
+    return directory
+  }
+
+  /** Throws GOETHE_CORRUPT if a note or a section is damaged, because any list may lack its entries. */
+  assertIntact(): void {
+    for (const error of this.#damage.values()) throw copyOfError(error)
+  }
+
+  /** Reads what is stored, if the log has the feature. Writes may arrive meanwhile. */
+  async load(hasTimes: boolean): Promise<void> {
+    for (const kind of hasTimes ? ['s', 'c'] : []) {
+      const range = this.#store.keyspaces.times.rangeOf(kind)
+      for await (const [key, value] of this.#store.scan(range)) this.#take(key, value)
+    }
+    const pending = this.#pending ?? []
+    this.#pending = undefined
+    for (const [key, value] of pending) this.#take(key, value)
+  }
+
+  /** Takes note of a written entry; undefined for a deleted one. */
+  noteWrite(key: Uint8Array, value: Uint8Array | undefined): void {
+    if (this.#pending !== undefined) this.#pending.push([key, value])
+    else this.#take(key, value)
+  }
+
+  #take(key: Uint8Array, value: Uint8Array | undefined): void {
+    const { times } = this.#store.keyspaces
+    const kind = kindOf(times, key)
+    if (kind === 't') this.topics.noteWrite(key, value !== undefined)
+    else if (kind === 'c') this.#setNote(trailingId(key), this.#decode(key, value, decodeNote))
+    else if (kind === 's') {
+      const name = sectionNameOf(times, key)
+      const section = this.#decode(key, value, (bytes) => decodeSection(name, bytes))
+      const others = this.#sections.filter((other) => !isSameSection(name, other))
+      if (section !== undefined) others.push(section)
+      this.#sections = others.sort((one, other) => (one.lastId < other.lastId ? -1 : 1))
+      this.#cache.delete(cacheKeyOf(name))
+    }
+  }
+
+  #setNote(id: bigint, events: readonly ListedEvent[] | undefined): void {
+    const before = this.#notes.get(id)
+    this.#notedEntries += entriesOf(events) - entriesOf(before)
+    if (before !== undefined) this.#noted = undefined
+    if (events === undefined) return void this.#notes.delete(id)
+    this.#notes.set(id, events)
+    this.#noted?.unlisted.push(events)
+    this.onGrowth()
+  }
+
+  #decode<Result>(
+    key: Uint8Array,
+    value: Uint8Array | undefined,
+    decode: (value: Uint8Array) => Result,
+  ): Result | undefined {
+    if (this.#damage.size > 0) this.#damage.delete(hexadecimalKey(key))
+    try {
+      return value && readingTimes(this.#store, key, () => decode(value))
+    } catch (error) {
+      if (!isDamage(error)) throw error
+      this.#damage.set(hexadecimalKey(key), error)
+      return undefined
+    }
+  }
+}
+
+export function entriesOf(events: readonly ListedEvent[] = []): number {
+  return events.reduce((sum, { lists }) => sum + lists.length, 0)
+}
+
+function cacheKeyOf({ lastId, generation }: SectionName): string {
+  return `times:${lastId}:${generation}`
+}

@@ -1,0 +1,171 @@
+/**
+ * The pages of a section. An entry puts one event on one list, and has six words of 32 bits:
+ *
+ *     the hash of the list, the millisecond (two words), the id (two words), the topic and the size
+ *
+ * The first five are its key, by which the entries of a section are sorted. The last one has the number of the topic
+ * within the page in its upper 9 bits. The directory has the first key of each page, so a search reads one page.
+ */
+import { RecordError, RecordReader, RecordWriter } from '../../contract/format/record.js'
+import type { Keyspace } from '../store/keyspace.js'
+import type { StoreOperation } from '../store/store.js'
+import { type DatedEvent, logList } from './listed-event.js'
+import { type Section, type SectionName, pageKey, sectionOperation } from './time-records.js'
+
+export const keyWords = 5
+export const entryWords = 6
+const sizeBits = 23
+/** A larger payload counts as this size. */
+const sizeMax = 2 ** sizeBits - 1
+export const pageEntriesMax = 2 ** (32 - sizeBits)
+
+const scratch = new DataView(new ArrayBuffer(8))
+
+export function putKey(words: Uint32Array, list: number, ms: number, id: bigint): Uint32Array {
+  scratch.setBigUint64(0, id)
+  words[0] = list
+  words[1] = ms / 2 ** 32
+  words[2] = ms % 2 ** 32
+  words[3] = scratch.getUint32(0)
+  words[4] = scratch.getUint32(4)
+  return words
+}
+
+export function compareKeys(
+  one: Uint32Array,
+  at: number,
+  other: Uint32Array,
+  otherAt: number,
+): number {
+  for (let word = 0; word < keyWords; word++) {
+    const difference = one[at + word]! - other[otherAt + word]!
+    if (difference !== 0) return difference
+  }
+  return 0
+}
+
+/** How many of the sorted items in `words` are lower than a key. Each has `width` words. */
+export function countBelow(words: Uint32Array, width: number, key: Uint32Array): number {
+  let low = 0
+  for (let high = words.length / width; low < high;) {
+    const middle = (low + high) >>> 1
+    if (compareKeys(words, middle * width, key, 0) < 0) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+/** Its methods take the offset of an entry in `words`. */
+export class Page {
+  readonly words: Uint32Array
+  readonly #topics: readonly string[]
+
+  /** Throws RecordError if the bytes are damaged, or are not the page with this number in the directory. */
+  constructor(value: Uint8Array, directory: Uint32Array, number: number) {
+    const reader = new RecordReader(value)
+    this.#topics = reader.text().split(':')
+    this.words = reader.words()
+    if (compareKeys(this.words, 0, directory, (number - 1) * keyWords) !== 0)
+      throw new RecordError('it does not begin as its directory says')
+  }
+
+  topic(at: number): string {
+    return this.#topics[this.words[at + 5]! >>> sizeBits]!
+  }
+
+  id(at: number): bigint {
+    scratch.setUint32(0, this.words[at + 3]!)
+    scratch.setUint32(4, this.words[at + 4]!)
+    return scratch.getBigUint64(0)
+  }
+
+  ms(at: number): number {
+    return this.words[at + 1]! * 2 ** 32 + this.words[at + 2]!
+  }
+
+  bytes(at: number): number {
+    return this.words[at + 5]! & sizeMax
+  }
+}
+
+/** Throws RecordError if the bytes are damaged. */
+export function decodeDirectory(value: Uint8Array): Uint32Array {
+  return new RecordReader(value).words()
+}
+
+/** Makes the operations of a section from its entries, which it gets in their order. */
+export class SectionWriter {
+  /** The finished pages. The caller may take and write them at any time. */
+  readonly operations: StoreOperation[] = []
+  readonly #times: Keyspace
+  readonly #name: SectionName
+  readonly #directory: number[] = []
+  readonly #page = new Uint32Array(pageEntriesMax * entryWords)
+  readonly #key = new Uint32Array(keyWords)
+  readonly #topics = new Map<string, number>()
+  #at = 0
+  #entries = 0
+  #events = 0
+  #firstMs = Infinity
+  #lastMs = 0
+
+  constructor(times: Keyspace, name: SectionName) {
+    this.#times = times
+    this.#name = name
+  }
+
+  add(list: number, { topic, id, ms, bytes }: DatedEvent): void {
+    this.#add(putKey(this.#key, list, ms, id), 0, topic, ms, Math.min(bytes, sizeMax))
+  }
+
+  copy(page: Page, at: number): void {
+    this.#add(page.words, at, page.topic(at), page.ms(at), page.bytes(at))
+  }
+
+  /** The operations that complete the section. A section without entries is not stored. */
+  finish(removed: number): StoreOperation[] {
+    if (this.#entries === 0) return []
+    if (this.#at > 0) this.#endPage()
+    this.#put(0, new RecordWriter().words(Uint32Array.from(this.#directory)))
+    const section: Section = {
+      entries: this.#entries,
+      events: this.#events,
+      removed,
+      firstMs: this.#firstMs,
+      lastMs: this.#lastMs,
+      ...this.#name,
+    }
+    return [sectionOperation(this.#times, section), ...this.operations.splice(0)]
+  }
+
+  #add(words: Uint32Array, from: number, topic: string, ms: number, bytes: number): void {
+    const [page, at] = [this.#page, this.#at]
+    let number = this.#topics.get(topic)
+    if (number === undefined) this.#topics.set(topic, (number = this.#topics.size))
+    for (let word = 0; word < keyWords; word++) page[at + word] = words[from + word]!
+    page[at + keyWords] = (number << sizeBits) | bytes
+    this.#entries++
+    if (page[at] === logList) {
+      this.#events++
+      this.#firstMs = Math.min(this.#firstMs, ms)
+      this.#lastMs = Math.max(this.#lastMs, ms)
+    }
+    this.#at += entryWords
+    if (this.#at === page.length) this.#endPage()
+  }
+
+  #endPage(): void {
+    const words = this.#page.subarray(0, this.#at)
+    const topics = [...this.#topics.keys()].join(':')
+    this.#directory.push(...words.subarray(0, keyWords))
+    const writer = new RecordWriter(words.byteLength + topics.length + 32)
+    this.#put(this.#directory.length / keyWords, writer.text(topics).words(words))
+    this.#topics.clear()
+    this.#at = 0
+  }
+
+  #put(number: number, writer: RecordWriter): void {
+    const key = pageKey(this.#times, this.#name, number)
+    this.operations.push({ type: 'put', key, value: writer.seal() })
+  }
+}

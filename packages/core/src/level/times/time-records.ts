@@ -1,0 +1,134 @@
+/**
+ * The entries of the `times` sublevel. All of them follow from the events that are out of order:
+ *
+ *     'c' id                       a note: those events of one commit
+ *     's' id, generation           a section, which replaces many notes, or several sections
+ *     'p' id, generation, number   the directory of a section (number 0), and its pages
+ *     't' topic                    the id of the topic's last such event, while the topic has that
+ *     'h' topic ':' number         totals; see time-totals.ts
+ *
+ * A key for each event in each of its lists would cost several times as much as its append. So a commit writes one
+ * note, which stays in memory, and a background job sorts the notes into sections (`time-merges.ts`). A trim or a
+ * redaction changes neither. Readers skip the entries of removed events, until the job writes their section again.
+ *
+ * `id` is the last id of the commit, or of the section's last commit. All numbers in keys have 8 bytes, big-endian.
+ */
+import { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { type Keyspace, appendId, trailingId } from '../store/keyspace.js'
+import type { StoreOperation } from '../store/store.js'
+import type { DatedEvent, ListedEvent } from './listed-event.js'
+
+/** No two sections of a log get the same name. */
+export interface SectionName {
+  readonly lastId: bigint
+  /** 0 for a section that was made of notes, and otherwise one more than the highest of its sources. */
+  readonly generation: number
+}
+
+/** A section has the entries of the commits after the section before it, up to `lastId`. */
+export interface Section extends SectionName {
+  readonly entries: number
+  readonly events: number
+  /** About how many of these events were removed. */
+  readonly removed: number
+  readonly firstMs: number
+  readonly lastMs: number
+}
+
+export function kindOf(times: Keyspace, key: Uint8Array): string {
+  return String.fromCharCode(key[times.prefix.length] ?? 0)
+}
+
+/** The note of a commit, and the last ids of its topics. */
+export function noteOperations(
+  times: Keyspace,
+  commitId: bigint,
+  events: readonly ListedEvent[],
+): StoreOperation[] {
+  const writer = new RecordWriter(48 * events.length).number(events.length)
+  let before = ''
+  for (const { topic, id, ms, bytes, lists } of events) {
+    writer.text(topic === before ? '' : topic)
+    writer.id(id).number(ms).number(bytes).words(lists)
+    before = topic
+  }
+  const operations = lastIdOperations(times, events)
+  operations.push({ type: 'put', key: noteKey(times, commitId), value: writer.seal() })
+  return operations
+}
+
+export function noteKey(times: Keyspace, commitId: bigint): Uint8Array {
+  return appendId(times.key('c'), commitId)
+}
+
+/** Throws RecordError if the bytes are damaged. */
+export function decodeNote(value: Uint8Array): ListedEvent[] {
+  const reader = new RecordReader(value)
+  const events: ListedEvent[] = []
+  for (let left = reader.number(), topic = ''; left > 0; left--) {
+    topic = reader.text() || topic
+    const [id, ms, bytes] = [reader.id(), reader.number(), reader.number()]
+    events.push({ topic, id, ms, bytes, lists: reader.words() })
+  }
+  return events
+}
+
+/** The events of each topic must be in the order of their ids. */
+export function lastIdOperations(times: Keyspace, events: readonly DatedEvent[]): StoreOperation[] {
+  const lastIds = new Map<string, bigint>()
+  for (const { topic, id } of events) lastIds.set(topic, id)
+  return Array.from(lastIds, ([topic, id]) => {
+    return { type: 'put', key: lastIdKey(times, topic), value: new RecordWriter().id(id).seal() }
+  })
+}
+
+export function lastIdKey(times: Keyspace, topic: string): Uint8Array {
+  return times.key(`t${topic}`)
+}
+
+export function topicOfLastIdKey(times: Keyspace, key: Uint8Array): string {
+  return times.text(key).slice(1)
+}
+
+/** Throws RecordError if the bytes are damaged. */
+export function decodeLastId(value: Uint8Array): bigint {
+  return new RecordReader(value).id()
+}
+
+export function sectionKey(times: Keyspace, name: SectionName): Uint8Array {
+  return withName(times.key('s'), name)
+}
+
+export function pageKey(times: Keyspace, name: SectionName, number: number): Uint8Array {
+  return appendId(withName(times.key('p'), name), BigInt(number))
+}
+
+function withName(prefix: Uint8Array, { lastId, generation }: SectionName): Uint8Array {
+  return appendId(appendId(prefix, lastId), BigInt(generation))
+}
+
+/** The section that the key of a section or of a page names. */
+export function sectionNameOf(times: Keyspace, key: Uint8Array): SectionName {
+  const at = times.prefix.length + 1
+  const [lastId, generation] = [key.subarray(at, at + 8), key.subarray(at + 8, at + 16)]
+  return { lastId: trailingId(lastId), generation: Number(trailingId(generation)) }
+}
+
+export function isSameSection(one: SectionName, other: SectionName): boolean {
+  return one.lastId === other.lastId && one.generation === other.generation
+}
+
+export function sectionOperation(times: Keyspace, section: Section): StoreOperation {
+  const { entries, events, removed, firstMs, lastMs } = section
+  const writer = new RecordWriter()
+  for (const number of [entries, events, removed, firstMs, lastMs]) writer.number(number)
+  return { type: 'put', key: sectionKey(times, section), value: writer.seal() }
+}
+
+/** Throws RecordError if the bytes are damaged. */
+export function decodeSection({ lastId, generation }: SectionName, value: Uint8Array): Section {
+  const reader = new RecordReader(value)
+  const [entries, events, removed] = [reader.number(), reader.number(), reader.number()]
+  const [firstMs, lastMs] = [reader.number(), reader.number()]
+  return { lastId, generation, entries, events, removed, firstMs, lastMs }
+}

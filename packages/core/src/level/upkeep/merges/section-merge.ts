@@ -1,0 +1,96 @@
+/** Merges the entries of some sections, and leaves out those of removed events. */
+import type { KeptIds } from '../../read/kept-ids.js'
+import type { Store } from '../../store/store.js'
+import { readDirectory, readPages } from '../../times/section-reads.js'
+import {
+  type Page,
+  type SectionWriter,
+  compareKeys,
+  entryWords,
+  keyWords,
+} from '../../times/time-pages.js'
+import type { Section } from '../../times/time-records.js'
+import { pagesAtATime } from '../../tuning.js'
+
+export class SectionMerge {
+  /** The section that was read last. After a failure, it is the damaged one. */
+  reading: Section | undefined
+  readonly #kept: KeptIds
+  readonly #writer: SectionWriter
+  #cursors: Cursor[]
+
+  /** Nobody else may replace the sources. */
+  constructor(store: Store, sources: readonly Section[], kept: KeptIds, writer: SectionWriter) {
+    this.#kept = kept
+    this.#writer = writer
+    this.#cursors = sources.map((section) => new Cursor(store, section))
+  }
+
+  /** Goes through so many entries. Resolves with false at the end. */
+  async step(entries: number): Promise<boolean> {
+    const kept = this.#kept
+    for (let left = entries; left > 0;) {
+      for (const cursor of this.#cursors) {
+        if (cursor.page !== undefined) continue
+        this.reading = cursor.section
+        await cursor.turn()
+      }
+      const cursors = (this.#cursors = this.#cursors.filter(({ page }) => page !== undefined))
+      if (cursors.length === 0) return false
+      for (let isAtEnd = false; !isAtEnd; left--) {
+        const cursor = lowestOf(cursors)
+        const { page, at } = cursor
+        const topic = page!.topic(at)
+        if (page!.id(at) >= (kept.peek(topic) ?? (await kept.load(topic))))
+          this.#writer.copy(page!, at)
+        isAtEnd = cursor.advance()
+      }
+    }
+    return true
+  }
+}
+
+/** A place in a section. */
+class Cursor {
+  readonly section: Section
+  /** Undefined if `turn` must come first, and at the end. */
+  page: Page | undefined
+  at = 0
+  readonly #store: Store
+  #directory: Uint32Array | undefined
+  #ahead: Page[] = []
+  #nextNumber = 1
+
+  constructor(store: Store, section: Section) {
+    this.#store = store
+    this.section = section
+  }
+
+  /** Returns true at the end of the page. */
+  advance(): boolean {
+    this.at += entryWords
+    if (this.at < this.page!.words.length) return false
+    this.page = undefined
+    return true
+  }
+
+  async turn(): Promise<void> {
+    if (this.#ahead.length === 0) {
+      const directory = (this.#directory ??= (await readDirectory(this.#store, this.section))!)
+      const length = Math.min(directory.length / keyWords + 1 - this.#nextNumber, pagesAtATime)
+      const numbers = Array.from({ length }, () => this.#nextNumber++)
+      this.#ahead = (await readPages(this.#store, this.section, directory, numbers))!
+    }
+    this.page = this.#ahead.shift()
+    this.at = 0
+  }
+}
+
+function lowestOf(cursors: readonly Cursor[]): Cursor {
+  let lowest = cursors[0]!
+  for (let number = 1; number < cursors.length; number++) {
+    const other = cursors[number]!
+    if (compareKeys(other.page!.words, other.at, lowest.page!.words, lowest.at) < 0) lowest = other
+  }
+  return lowest
+}
