@@ -16,6 +16,9 @@ const topicsMin = 8
 /** To scan so many entries costs about as much as to load a topic. */
 const entriesPerTopic = 32
 
+/** Steady trims must not keep a description from ending. */
+const attemptsMax = 8
+
 export class TopicDescriptions {
   readonly #store: Store
   readonly #states: TopicStates
@@ -33,23 +36,34 @@ export class TopicDescriptions {
 
   /** Rejects with GOETHE_TOPIC_NOT_FOUND. */
   async describe(topic: string): Promise<TopicDescription> {
-    const scanned = this.#states.peek(topic) === undefined ? await this.#scanned(topic) : undefined
-    const state = scanned ?? (await existingTopic(this.#states, topic))
-    const description = await describeTopic(this.#store, state)
     const topics = { type: 'topic', topic } as const
-    if (this.#lists.orderOf(topics) === 'ordered') return description
-    if ((await this.#lists.disorderedTopics(topics, 1)).length === 0) return description
-    for (const place of [description.first, description.last])
-      if (place !== undefined) place.time = await this.#timeOf(topic, place)
-    return description
+    const lists = this.#lists
+    for (let attempt = 1; ; attempt++) {
+      const order = lists.orderOf(topics)
+      const wasInOrder =
+        order === 'unknown'
+          ? (await lists.disorderedTopics(topics, 1)).length === 0
+          : order === 'ordered'
+      const scanned =
+        this.#states.peek(topic) === undefined ? await this.#scanned(topic) : undefined
+      const state = scanned ?? (await existingTopic(this.#states, topic))
+      const description = await describeTopic(this.#store, state)
+      const { first, last } = description
+      if (first === undefined || (wasInOrder && lists.orderOf(topics) === 'ordered'))
+        return description
+      const isWhole = (await this.#setTime(topic, first)) && (await this.#setTime(topic, last))
+      if (isWhole || attempt === attemptsMax) return description
+    }
   }
 
-  /** Of an event that is gone or damaged, only the time of its id is known. */
-  async #timeOf(topic: string, { id, time }: EventPlace): Promise<Date> {
+  /** Resolves with false if a trim has removed the event meanwhile. A damaged one keeps the time of its id. */
+  async #setTime(topic: string, place: EventPlace): Promise<boolean> {
     try {
-      return (await this.#positions.readOne(topic, id))?.time ?? time
+      const event = await this.#positions.readOne(topic, place.id)
+      if (event !== undefined) place.time = event.time
+      return event !== undefined
     } catch (error) {
-      if (isGoetheError(error, 'GOETHE_CORRUPT')) return time
+      if (isGoetheError(error, 'GOETHE_CORRUPT')) return true
       throw error
     }
   }

@@ -9,6 +9,7 @@
 import { RecordError, RecordReader, RecordWriter } from '../../contract/format/record.js'
 import type { Keyspace } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
+import { timePageEntries } from '../tuning.js'
 import { type DatedEvent, logList } from './listed-event.js'
 import { type Section, type SectionName, pageKey, sectionOperation } from './time-records.js'
 
@@ -17,7 +18,6 @@ export const entryWords = 6
 const sizeBits = 23
 /** A larger payload counts as this size. */
 const sizeMax = 2 ** sizeBits - 1
-export const pageEntriesMax = 2 ** (32 - sizeBits)
 
 const scratch = new DataView(new ArrayBuffer(8))
 
@@ -100,7 +100,7 @@ export class SectionWriter {
   readonly #times: Keyspace
   readonly #name: SectionName
   readonly #directory: number[] = []
-  readonly #page = new Uint32Array(pageEntriesMax * entryWords)
+  readonly #page = new Uint32Array(timePageEntries * entryWords)
   readonly #key = new Uint32Array(keyWords)
   readonly #topics = new Map<string, number>()
   #at = 0
