@@ -1,7 +1,8 @@
 import { join } from 'node:path'
-import { type EventLog, GoetheError } from '@goethe/core'
+import type { EventLog } from '@goethe/core'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { TestServer, memoryLog } from '../../../client/tests-support/test-server.js'
+import { withoutFeatures } from '../../../core/tests-support/without-features.js'
 import { describeEachLog } from '../../tests-support/each-log.js'
 import { printedCommand } from '../../tests-support/interrupted-imports.js'
 import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
@@ -177,12 +178,7 @@ describe('a cluster with a member of 0.13', () => {
   let log: EventLog
 
   beforeEach(async () => {
-    log = await memoryLog()
-    const appendAll = log.appendAll.bind(log)
-    log.appendAll = (entries, options) =>
-      entries.some(({ time }) => time === 0n)
-        ? Promise.reject(new GoetheError('GOETHE_FORMAT', 'Upgrade all members'))
-        : appendAll(entries, options)
+    log = await memoryLog(withoutFeatures('times'))
     const server = await TestServer.start(log)
     place = ['--server', server.address]
     onTestFinished(() => server.stop().then(() => log.close()))
