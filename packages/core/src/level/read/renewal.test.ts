@@ -22,7 +22,7 @@ async function newLog(
   const clock = manualClock()
   const log = await EventLog.open(level, { clock })
   onTestFinished(() => log.close())
-  const spy = vi.spyOn(Readers.prototype, 'read')
+  const spy = vi.spyOn(Readers.prototype, 'readChecked')
   log.read('orders')
   const readers = spy.mock.contexts[0] as Readers
   spy.mockRestore()
