@@ -54,7 +54,8 @@ export async function repair(
   const isVague = report.unknown.length > 0
 
   const all = await world.log.read('*').toArray()
-  const saved = all.filter(({ redacted }) => redacted?.lost !== true)
+  const isSaved = ({ redacted }: LogEvent): boolean => redacted?.lost !== true
+  const saved = all.filter(isSaved)
   for (const event of all)
     check(promise, saved.includes(event) !== isListed(event), report, 'is wrong about', event)
   const excused = history.update(saved, span, (event) => isVague || isListed(event))
@@ -70,10 +71,14 @@ export async function repair(
     check(promise, isVague || !isBefore(event.removed, span), event, 'is back', report)
   }
   if (world.hasTimes) {
-    const period = await world.log.read('*', { since: new Date(0) }).toArray()
-    const sorted = all.toSorted((one, other) => +one.time - +other.time)
-    const [found, right] = [period, sorted].map((events) => events.map(({ id }) => id))
-    checkEqual('Events keep their time', 'a period of the repaired log', found, right)
+    // A placeholder has no known time, and a period jumps over one that stands in a row of late events.
+    const period = (await world.log.read('*', { since: new Date(0) }).toArray()).filter(isSaved)
+    const sorted = saved.toSorted((one, other) => +one.time - +other.time)
+    for (let at = 0; at < Math.max(period.length, sorted.length); at++) {
+      const [found, right] = [period[at], sorted[at]]
+      const isSame = found?.id === right?.id
+      check('Events keep their time', isSame, 'a repaired period has', found, 'instead of', right)
+    }
   }
   if (records !== undefined && (looksWhole || (!isVague && report.changes.length === 0)))
     checkEqual(
