@@ -45,7 +45,8 @@ export class OrderedStream {
     const { direction, endId, passed } = this.#options
     const { reverse } = direction
     const { low, high } = direction.between(this.reach, goal)
-    const limit = (this.#limit = Math.min(4 * this.#limit || wanted, orderedStepMax))
+    const grown = this.#limit === 0 ? wanted : Math.max(4 * this.#limit, passedEventsMax)
+    const limit = (this.#limit = Math.min(grown, orderedStepMax))
     const span = { low: firstIdAt(low), high: lower(firstIdAt(high), endId) }
     const ids = passed.rest(this.#options, span, reverse)
     const all: LogEvent[] = []
@@ -58,7 +59,7 @@ export class OrderedStream {
     this.reach = direction.nearer(goal, direction.behind(placeOfId(id)))
     if (!isInRun) return
     // Another run may follow soon.
-    this.#limit = passedEventsMax / 4
+    this.#limit = 1
     if (this.events.length === 0)
       passed.add(
         this.#options,
