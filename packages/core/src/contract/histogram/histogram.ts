@@ -14,6 +14,9 @@ import { type CheckedSelector, checkSelector } from '../arguments/position.js'
 import { nanosecondsPerMs } from '../clock.js'
 import { type BucketGrid, evenGrid, gridOf } from './bucket-grid.js'
 
+/** The offset of a zone takes microseconds to look up, so one run has at most this many buckets. */
+const runBucketsMax = 2048
+
 /** The events with `from <= id < to`, and their buckets. */
 export interface HistogramRange extends BucketGrid {
   readonly from: bigint
@@ -102,16 +105,21 @@ export async function countByRuns(
   for (let startMs = range.bucketStart(first.time.getTime()); startMs <= lastMs;) {
     let endMs = range.bucketEnd(startMs)
     const widthMs = endMs - startMs
-    while (endMs <= lastMs && range.bucketEnd(endMs) === endMs + widthMs) endMs += widthMs
-    runs.push(
-      await source.count({
-        from: later(range.from, idAt(startMs)),
-        to: earlier(range.to, idAt(endMs)),
-        intervalNs: idAt(commonDivisor(Math.abs(startMs), widthMs)),
-        ...evenGrid(widthMs, startMs),
-      }),
-    )
+    const limitMs = Math.min(lastMs, startMs + runBucketsMax * widthMs)
+    while (endMs <= limitMs && range.bucketEnd(endMs) === endMs + widthMs) endMs += widthMs
+    const run = await source.count({
+      from: later(range.from, idAt(startMs)),
+      to: earlier(range.to, idAt(endMs)),
+      intervalNs: idAt(commonDivisor(Math.abs(startMs), widthMs)),
+      ...evenGrid(widthMs, startMs),
+    })
+    runs.push(run)
     startMs = endMs
+    if (run.length > 0 || startMs > lastMs) continue
+    // A single event of 1970 leaves decades without any.
+    const [next] = await source.read({ ...period, since: idAt(startMs) }).toArray()
+    if (next === undefined) break
+    startMs = range.bucketStart(next.time.getTime())
   }
   return sumUp(runs.flat(), range)
 }
