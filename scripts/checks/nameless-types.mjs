@@ -5,6 +5,7 @@ import ts from 'typescript'
 
 /** Only our own packages use the members that have these types. An export would promise them to programs. */
 const internal = new Set([
+  'AnyRange',
   'Attendance',
   'Block',
   'CheckedQuery',
@@ -12,6 +13,7 @@ const internal = new Set([
   'Drain',
   'EventIndex',
   'EventRange',
+  'Ranges',
   'RemovalFeed',
   'RunData',
   'StarCheck',
