@@ -10,6 +10,7 @@ import type { InputEvent } from './new-event.js'
 import { millisecondOf } from './row-content.js'
 import { refusingRepeats } from './repeated-rows.js'
 import { StoredRows } from './stored-rows.js'
+import { mayBeTrimmed, resumeAdvice, trimError } from './trimmed-rows.js'
 
 interface ImportPlanOptions extends ComparisonOptions {
   /** The log may have events from an earlier run of this import. */
@@ -65,17 +66,9 @@ export class ImportPlan {
     return topic.sequence++
   }
 
-  /**
-   * Call this after the last event. It throws if an input that is shorter than a topic differs from it. It returns a
-   * note if it could not compare any of the skipped events.
-   */
-  async end(): Promise<string[]> {
+  /** Call this after the last event. It throws if nothing has confirmed the last skipped rows of a topic. */
+  async end(): Promise<void> {
     for (const imported of this.#imported) await imported.end()
-    const isConfirmed = this.#imported.some((imported) => imported.isConfirmed)
-    if (isConfirmed || this.#imported.length === 0 || this.skipped === 0) return []
-    return [
-      'All skipped events are trimmed, so the command could not compare them. If the input is a new one, import its skipped rows with --add',
-    ]
   }
 
   async #compare(event: InputEvent, place: string, known?: TopicProgress): Promise<Expected> {
@@ -116,7 +109,7 @@ export class ImportPlan {
       if (add) return undefined
       if (!hasTime) throw this.#usedTopicError(stored)
       if (resumeAfter === undefined) return refusingRepeats(log, stored, this.#options)
-      return equalRowTest(log, stored, 0n)
+      return refusingTrimmed(stored, equalRowTest(log, stored, 0n))
     }
     if (resume && add && hasTime) return equalRowTest(log, stored, resumeAfter ?? 0n)
     const imported = await ImportedEvents.open(log, stored, {
@@ -162,6 +155,14 @@ export class ImportPlan {
     this.#isSorted = time >= this.#lastTime
     this.#lastTime = time
     return !this.#isSorted
+  }
+}
+
+function refusingTrimmed(stored: TopicDescription, has: RowTest): RowTest {
+  return async (row, place) => {
+    if (await has(row, place)) return true
+    if (mayBeTrimmed(stored, row)) throw trimError(stored, place, resumeAdvice)
+    return false
   }
 }
 

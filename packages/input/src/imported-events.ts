@@ -4,14 +4,15 @@
  *
  * That leaves the rows without a time, and those that were trimmed, edited, or read with other options. To append them
  * would double them. So a row that is not found is compared with the event at its place, which follows the event of the row
- * before it. If the two are related, the row is skipped, but a later row must confirm that the places are right.
+ * before it. A row that may be trimmed, moved or edited is skipped, but a later row must confirm that the places are right.
  */
 import type { EventLogApi, LogEvent, TopicDescription } from '@goethe/core'
-import { InputError } from './input-error.js'
+import type { InputError } from './input-error.js'
 import type { InputEvent } from './new-event.js'
 import { hasSameContent, hasSamePayload, millisecondOf } from './row-content.js'
 import { type Difference, differenceError, differenceOf, zoneShiftMsMax } from './row-difference.js'
 import { StoredRows } from './stored-rows.js'
+import { mayBeTrimmed, resumeAdvice, trimError } from './trimmed-rows.js'
 
 export interface ComparisonOptions {
   /** Skipped rows may differ from their events, if the last one of each topic is the same or has the same time. */
@@ -29,12 +30,13 @@ interface Options extends ComparisonOptions {
   readonly onDoubt: (note: string) => Promise<void>
 }
 
+const sameInputAdvice =
+  'If the input begins with all the trimmed rows, also pass --allow-changed, which skips them. '
+
 /** An import may have many topics, so it keeps few events of each. */
 const pageEventsMax = 200
 
 export class ImportedEvents {
-  /** Whether a row was found in the log. */
-  isConfirmed = false
   readonly #log: EventLogApi
   readonly #stored: TopicDescription
   readonly #options: Options
@@ -50,6 +52,10 @@ export class ImportedEvents {
   #isBeyond = false
   /** The place of the first row that may be trimmed, until the first remaining event confirms that. */
   #trimmed: string | undefined
+  /** Whether the topic has no event left, and the row at the place of its last one has that event's time. */
+  #endsLikeTopic = false
+  /** Whether each trimmed event has its row, so that no later row can be one of them. */
+  #hasPassedTrim = false
   /** The last row, if it differs from its event. */
   #doubt: Difference | undefined
 
@@ -88,25 +94,31 @@ export class ImportedEvents {
       this.#confirm(sequence)
       return true
     }
-    if (this.#isBeyond) return false
-    if (this.#mayBeTrimmed(row, place)) {
-      this.#trimmed ??= place
-      this.#next++
-      return true
+    if (!this.#isBeyond) {
+      if (this.#isAtTrimmedPlace(row, place)) {
+        this.#skipTrimmed(row, place)
+        return true
+      }
+      if (await this.#isAtItsPlace(row, place)) return true
+      await this.end()
+      if (this.#rowCount === 1 && time !== undefined) await this.#checkFirstRow(row, place, time)
+      this.#isBeyond = true
     }
-    if (await this.#isAtItsPlace(row, place)) return true
-    await this.end()
-    if (this.#rowCount === 1 && time !== undefined) await this.#checkFirstRow(row, place, time)
-    this.#isBeyond = true
+    const isChecked = time !== undefined && !this.#options.add && !this.#hasPassedTrim
+    if (isChecked && mayBeTrimmed(this.#stored, row)) throw this.#trimError(place)
     return false
   }
 
   /** Throws unless the skipped rows so far are confirmed. Call this after the last row. */
   async end(): Promise<void> {
     await this.#checkDoubt()
-    // If the topic has no event left, nothing can confirm the trimmed rows.
-    if (this.#trimmed !== undefined && this.#stored.first !== undefined)
-      throw this.#trimError(this.#trimmed)
+    if (this.#trimmed === undefined) return
+    // If the topic has no event left, only the time of its last one and --allow-changed can confirm the rows.
+    if (!this.#endsLikeTopic) throw this.#trimError(this.#trimmed)
+    if (!this.#options.allowChanged)
+      throw trimError(this.#stored, this.#trimmed, sameInputAdvice + resumeAdvice)
+    this.#trimmed = undefined
+    this.#hasPassedTrim = true
   }
 
   get #firstSequence(): number {
@@ -119,20 +131,31 @@ export class ImportedEvents {
     if (this.#doubt !== undefined && sequence < this.#next) throw this.#errorOf(this.#doubt, false)
     this.#isShared ||= sequence > Math.max(this.#next, this.#firstSequence)
     this.#next = Math.max(this.#next, sequence + 1)
+    this.#hasPassedTrim ||= this.#trimmed !== undefined
     this.#trimmed = this.#doubt = undefined
     this.#isBeyond = false
-    this.isConfirmed = true
   }
 
-  #mayBeTrimmed({ time }: InputEvent, place: string): boolean {
+  #isAtTrimmedPlace(row: InputEvent, place: string): boolean {
     const { first, last } = this.#stored
-    if (this.#firstSequence === 1 || (time !== undefined && time > last.id)) return false
+    if (!mayBeTrimmed(this.#stored, row)) return false
     if (!this.isOlderThanImport) return this.#next < this.#firstSequence
     // Nothing tells how many of the trimmed events came from this import.
     const mayLackRows = (first?.id ?? last.id) > this.#options.startId
-    if (this.#rowCount === 1 && mayLackRows && (time !== undefined || first === undefined))
+    if (this.#rowCount === 1 && mayLackRows && (row.time !== undefined || first === undefined))
       throw this.#trimError(place)
     return false
+  }
+
+  #skipTrimmed({ time }: InputEvent, place: string): void {
+    const { first, last } = this.#stored
+    this.#trimmed ??= place
+    this.#endsLikeTopic =
+      first === undefined &&
+      this.#next === last.sequence &&
+      time !== undefined &&
+      millisecondOf(time) === millisecondOf(last.id)
+    this.#next++
   }
 
   async #isAtItsPlace(row: InputEvent, place: string): Promise<boolean> {
@@ -151,7 +174,7 @@ export class ImportedEvents {
       return true
     }
     if (this.#isShared && !allowChanged && !hasSamePayload(row, event)) return false
-    const mustBeSame = !this.isConfirmed && kind !== 'moved' && !allowChanged
+    const mustBeSame = kind !== 'moved' && !allowChanged
     if (mustBeSame || (kind === 'shifted' && hasTimeInPayload)) throw this.#errorOf(difference)
     this.#doubt = difference
     this.#next++
@@ -177,8 +200,8 @@ export class ImportedEvents {
     const { row, place, event, kind } = this.#doubt
     const mayBeChanged = row.time !== undefined && kind !== 'shifted'
     if (!mayBeChanged || !this.#options.allowChanged) throw this.#errorOf(this.#doubt, mayBeChanged)
+    this.#hasPassedTrim ||= this.#trimmed !== undefined
     this.#trimmed = this.#doubt = undefined
-    this.isConfirmed = true
     await this.#options.onDoubt(
       `${place} differs from event #${event.sequence} of ${event.topic}, but is skipped as an edited row. ` +
         'If the source has removed rows, the log now lacks new ones',
@@ -203,15 +226,7 @@ export class ImportedEvents {
   }
 
   #trimError(place: string): InputError {
-    return new InputError(
-      `A trim has removed events of ${this.#stored.topic}, so the command cannot tell whether it has imported ${place}`,
-      {
-        advice:
-          'If the rows have times, pass --resume --add, which appends each row that the log lacks, also a trimmed one. ' +
-          'Otherwise remove the imported rows from the input, and pass only --add',
-        concernsAllRows: true,
-      },
-    )
+    return trimError(this.#stored, place, resumeAdvice)
   }
 }
 

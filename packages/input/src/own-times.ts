@@ -32,12 +32,12 @@ export function withOwnTimes(log: EventLogApi): Pick<EventLogApi, 'appendAll' | 
  */
 async function takesLateEvents(
   log: EventLogApi,
-  { topic, payloads }: AppendEntry,
+  { topic, payloads, keepRecords }: AppendEntry,
 ): Promise<boolean> {
   try {
     await log.appendAll([
-      { topic, payloads, expect: Number.MAX_SAFE_INTEGER },
-      { topic, payloads, time: 0n },
+      { topic, payloads, keepRecords, expect: Number.MAX_SAFE_INTEGER },
+      { topic, payloads, keepRecords, time: 0n },
     ])
   } catch (error) {
     if (!isGoetheError(error)) throw error

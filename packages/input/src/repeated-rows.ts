@@ -6,11 +6,15 @@ import type { InputEvent } from './new-event.js'
 import { hasSamePayload, millisecondOf } from './row-content.js'
 import { zoneShiftMsMax } from './row-difference.js'
 import { StoredRows } from './stored-rows.js'
+import { mayBeTrimmed, trimError } from './trimmed-rows.js'
 
 /** An import without options has come to a row that the log has. */
 export class RepeatedRowError extends InputError {}
 
-/** Returns a function that takes the rows of a topic with events, and throws for the first one that the topic has. */
+const trimAdvice =
+  'If the rows are new, pass --add. To continue an import whose first rows are trimmed, pass --resume'
+
+/** Returns a function that takes the rows of a topic with events, and throws for the first one that it has or may have had. */
 export function refusingRepeats(
   log: EventLogApi,
   stored: TopicDescription,
@@ -19,10 +23,9 @@ export function refusingRepeats(
   const rows = new StoredRows(log, stored, 0n)
   let isFirst = true
 
-  /** An earlier import may have had other options, or a trim may have removed its first rows. */
+  /** An earlier import may have had other options. */
   const findFirst = async (row: InputEvent, timeMs: number): Promise<number | undefined> => {
     const isSame = (event: Pick<InputEvent, 'payload'>): boolean => hasSamePayload(row, event)
-    if (stored.first?.sequence !== 1 && stored.createdAt.getTime() === timeMs) return 1
     // A release up to 0.13 may have given the row any later time.
     const start = hasTimeInPayload ? await log.seek(stored.topic, 'start') : undefined
     if (start !== undefined && isSame(start)) return start.sequence
@@ -35,7 +38,10 @@ export function refusingRepeats(
     const sequence =
       (await rows.take(row, timeMs)) ?? (isFirst ? await findFirst(row, timeMs) : undefined)
     isFirst = false
-    if (sequence === undefined) return false
+    if (sequence === undefined) {
+      if (mayBeTrimmed(stored, row)) throw trimError(stored, place, trimAdvice)
+      return false
+    }
     throw new RepeatedRowError(
       `${place} is already imported, as event #${sequence} of ${stored.topic}`,
       {

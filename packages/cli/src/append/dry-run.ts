@@ -73,7 +73,7 @@ async function check(
         summary.add(event)
       },
     })
-    await notes.lines((await plan?.end()) ?? [])
+    await plan?.end()
     await source.parser.end()
   } finally {
     await notes.lines(linesOfBadRows(listed))

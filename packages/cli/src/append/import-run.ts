@@ -100,7 +100,7 @@ export async function runImport(
         if (input.isPipe) appender.flush()
       },
     })
-    await notes.lines(await plan.end())
+    await plan.end()
     await appender.finish()
     await parser.end()
   } catch (error) {

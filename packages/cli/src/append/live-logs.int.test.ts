@@ -77,7 +77,7 @@ describeEachLog(
 
     test('a trim by time removes what it has announced', async () => {
       await goethe('trim scans --before end --yes')
-      await load('1a 2b 5c 1d')
+      await load('1a 2b 5c 1d', '--add')
       const trim = async (more: string): Promise<unknown> =>
         JSON.parse((await goethe(`trim scans --before 2024-03-04 ${more}`)).stdout)
       expect(await trim('--dry-run')).toMatchObject({ wouldRemove: 2 })
@@ -146,6 +146,68 @@ describe('a second import', () => {
   })
 })
 
+describe.for(['seq:3', 'end'])('after a trim before %s', (before) => {
+  let remaining: string
+
+  beforeEach(async () => {
+    await goethe('append other live')
+    await load('1a 2b 3c')
+    await goethe(`trim scans --before ${before} --yes`)
+    remaining = await stored()
+  })
+
+  test('rows that may be trimmed need --add', async () => {
+    const { code, stderr } = await load('1a 2b 3c')
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/A trim has removed.*--add/s)])
+    expect(await stored()).toBe(remaining)
+    expect(JSON.parse((await load('4d', '--add')).stdout)).toMatchObject({ count: 1 })
+  })
+
+  test('--resume neither drops nor appends them on a guess', async () => {
+    const { code, stderr } = await load('4d 5e 6f 7g', '--resume')
+    expect([code, stderr]).toEqual([1, expect.stringContaining('--resume --add')])
+    expect(await stored()).toBe(remaining)
+  })
+})
+
+test.for([
+  ['seq:2', ''],
+  ['end', ''],
+  ['seq:2', '--resume'],
+  ['end', '--resume'],
+])('later rows are new after a trim before %s, with the options "%s"', async ([before, more]) => {
+  await load('1a 2b')
+  await goethe(`trim scans --before ${before} --yes`)
+  expect(JSON.parse((await load('4d 3c', more)).stdout)).toMatchObject({ count: 2, skipped: 0 })
+})
+
+test.for(['', '--resume', `--resume-after ${2n ** 62n}`])(
+  'a trimmed row behind a new one stops an import with the options "%s"',
+  async (more) => {
+    await load('1a 2b')
+    await goethe('trim scans --before seq:2 --yes')
+    expect((await load('3c 1a', more)).stderr).toContain('whether it has imported Line 2')
+    expect(await stored()).not.toContain('1a')
+  },
+)
+
+test('an export may begin with a record of the log', async () => {
+  const log = await memoryLog()
+  const server = await TestServer.start(log)
+  onTestFinished(() => server.stop().then(() => log.close()))
+  await log.append(
+    '.stream/chat',
+    { type: 'goethe.stream.created', payload: '{}' },
+    { keepRecords: true },
+  )
+  const { stdout } = await runGoethe(['export', '--server', server.address])
+  const copy = await memoryLog()
+  const target = await TestServer.start(copy)
+  onTestFinished(() => target.stop().then(() => copy.close()))
+  place = ['--server', target.address]
+  expect(await goethe('import', stdout)).toMatchObject({ code: 0, stderr: '' })
+})
+
 describe('--resume asks, and --resume --add goes on,', () => {
   async function expectDoubt(rows: string): Promise<void> {
     const { code, stderr } = await load(rows, '--resume')
@@ -165,6 +227,12 @@ describe('--resume asks, and --resume --add goes on,', () => {
     await goethe('trim scans --before seq:3 --yes')
     await expectDoubt('1a 2b 3c')
     expect(await stored()).toBe('three 1a 2b 3c')
+  })
+
+  test('if the source has replaced a row in the middle', async () => {
+    await load('1a 2b 3c')
+    await expectDoubt('1a 2x 3c 4d')
+    expect(await stored()).toBe('1a 2b 3c 2x 4d')
   })
 
   test('if the source has put a row between two of the same time', async () => {

@@ -265,9 +265,15 @@ describe('--resume', () => {
     },
   )
 
-  test('skips an edited row between two that are the same', async () => {
+  test('skips an edited row between two that are the same, with --allow-changed', async () => {
     await load('--time-field at', '1,Ann', '2,Bob', '3,Cy')
-    const { stdout } = await load('--time-field at --resume', '1,Ann', '2,gone', '3,Cy', '4,Di')
+    const { stdout } = await load(
+      '--time-field at --resume --allow-changed',
+      '1,Ann',
+      '2,gone',
+      '3,Cy',
+      '4,Di',
+    )
     expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 3 })
   })
 })

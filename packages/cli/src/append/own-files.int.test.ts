@@ -96,14 +96,13 @@ describe('--resume', () => {
 
   test.for([
     'trim sales --before seq:3 --yes',
-    'trim sales --before 2025-01-01 --yes',
     'redact sales --tag cents:2 --reason asked --yes',
     'redact sales --tag cents:6 --reason asked --yes',
   ])('tells the inputs apart after %s', async (removal) => {
     expect(await goethe(removal)).toMatchObject({ code: 0 })
     const { stdout, stderr } = await goethe(`${sales} --resume`, table(2, 2, 3, 5, 6, 7))
     expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 4 })
-    expect(stderr.includes('could not compare')).toBe(removal.includes('2025'))
+    expect(stderr).toBe('')
     const other = await goethe(`${sales} --resume`, table(3, 2))
     expect(JSON.parse(other.stdout)).toMatchObject({ count: 1, skipped: 0 })
   })
@@ -111,8 +110,18 @@ describe('--resume', () => {
   test('is needed after a trim of the first rows', async () => {
     await goethe('trim sales --before seq:3 --yes')
     expect((await goethe(sales, table(2, 2, 3, 5, 6))).stderr).toContain(
-      'Line 2 of standard input is already',
+      'are trimmed, pass --resume',
     )
+  })
+
+  test('skips the rows of an emptied topic only with --allow-changed, and if they end like it', async () => {
+    await goethe('trim sales --before end --yes')
+    const resume = (more: string, ...days: number[]) =>
+      goethe(`${sales} --resume${more}`, table(2, ...days))
+    expect((await resume('', 2, 3, 5, 6, 7)).stderr).toContain('also pass --allow-changed')
+    expect((await resume(' --allow-changed', 1, 2, 3, 4, 7)).code).toBe(1)
+    const { stdout } = await resume(' --allow-changed', 2, 3, 5, 6, 7)
+    expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 4 })
   })
 
   test.for(['Asia/Tokyo', 'America/Lima'])('refuses the other zone %s', async (zone) => {

@@ -87,7 +87,7 @@ ${timeHelp}
 Each event keeps its time, also in a log that is in use. The command stops at a row that its topic
 already has, with the same time and content. To continue an interrupted import, or to import the new
 rows of a file that has grown, pass --resume, which skips such rows. An import with --add prints a
---resume-after to pass instead.
+--resume-after to pass instead. The command also stops at a row that a trim may have removed.
 
 A resumed import stops if a row seems to be stored in another form. If the source has edited it, pass
 --allow-changed: the log keeps its old version. If it is another event, pass --resume --add.
