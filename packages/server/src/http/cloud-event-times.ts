@@ -13,10 +13,55 @@ import type { ServedLog } from '../store/served-log.js'
 type Log = Pick<ServedLog, 'append' | 'appendAll'>
 
 /**
+ * The log takes the same events in one append and in an entry each for different content. Which form a batch gets
+ * depends on the clock and the release, so a retry that is refused looks for its first attempt in both.
+ */
+export async function appendCloudEvents(
+  log: Log,
+  topic: string,
+  events: readonly NewEvent[],
+  options: AppendOptions,
+  now: bigint,
+): Promise<Receipt> {
+  try {
+    return await appendWithTimes(log, topic, events, options, now)
+  } catch (error) {
+    const hasIdentity = (options.idempotencyKey ?? options.producer) !== undefined
+    const mayBeRetry = hasIdentity && isRefusal(error) && events.length > 1
+    const receipt = mayBeRetry ? await firstReceipt(log, topic, events, options) : undefined
+    if (receipt === undefined) throw error
+    return receipt
+  }
+}
+
+/** Appends nothing, because no topic has this sequence. The log answers a retry before it looks at the condition. */
+async function firstReceipt(
+  log: Log,
+  topic: string,
+  events: readonly NewEvent[],
+  given: AppendOptions,
+): Promise<Receipt | undefined> {
+  const options = { ...given, expect: Number.MAX_SAFE_INTEGER }
+  const receipt = await log.append(topic, events, options).catch(noneIfRefused)
+  if (receipt !== undefined || options.producer !== undefined) return receipt
+  const entries = events.map((event) => ({ topic, payloads: event }))
+  return appendEach(log, entries, options).catch(noneIfRefused)
+}
+
+function isRefusal(error: unknown): boolean {
+  return isGoetheError(error, 'GOETHE_CONFLICT') || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')
+}
+
+function noneIfRefused(error: unknown): undefined {
+  if (!isRefusal(error)) throw error
+  return undefined
+}
+
+/**
  * A sender cannot know what the log makes of the attribute, so a time that the log cannot keep must not lose the
  * event. That event gets the time of its receipt, and its metadata still has the attribute.
  */
-export async function appendCloudEvents(
+async function appendWithTimes(
   log: Log,
   topic: string,
   events: readonly NewEvent[],

@@ -19,6 +19,8 @@ interface FeedOptions {
   beginsAfter?: bigint | undefined
   /** The id that the feed sends if it is complete without any event. */
   closingId?: bigint | undefined
+  /** Follows each id of server-sent events. */
+  idSuffix?: string | undefined
   /** True for a period in time order. A browser then needs the time of an event out of order to continue behind it. */
   isInTimeOrder?: boolean | undefined
   /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
@@ -75,7 +77,7 @@ export async function* eventFeed(
       if (chunk !== '') yield chunk
     }
     await continuity?.check()
-    if (closingId !== undefined) yield `id: ${closingId}\n\n`
+    if (closingId !== undefined) yield `id: ${closingId}${options.idSuffix ?? ''}\n\n`
   } catch (error) {
     if (stopping.aborted || isGoetheError(error, 'GOETHE_CLOSED')) {
       // A feed that ends by itself must not look complete. A live reader continues on another server, after its last id.
@@ -138,15 +140,15 @@ async function* withHeartbeats(
  * Browsers skip the field `heartbeat`; other clients learn from it after which silence the
  * connection is lost.
  */
-function headText({ beginsAfter, heartbeatMs }: FeedOptions): string {
+function headText({ beginsAfter, heartbeatMs, idSuffix = '' }: FeedOptions): string {
   const heartbeat = heartbeatMs === undefined ? '' : `heartbeat: ${heartbeatMs}\n`
-  const id = beginsAfter === undefined ? '' : `id: ${beginsAfter}\n`
+  const id = beginsAfter === undefined ? '' : `id: ${beginsAfter}${idSuffix}\n`
   return `retry: ${retryMs}\n${heartbeat}${id}\n`
 }
 
-function sseText(event: LogEvent, { payload, isInTimeOrder }: FeedOptions): string {
+function sseText(event: LogEvent, { payload, isInTimeOrder, idSuffix = '' }: FeedOptions): string {
   const needsTime = isInTimeOrder === true && carriedMs(event.attributes) !== undefined
-  return `id: ${needsTime ? textOfPeriodEvent(event) : event.id}\ndata: ${eventJson(event, payload)}\n\n`
+  return `id: ${needsTime ? textOfPeriodEvent(event) : event.id}${idSuffix}\ndata: ${eventJson(event, payload)}\n\n`
 }
 
 function lineText(event: LogEvent, { payload }: FeedOptions): string {

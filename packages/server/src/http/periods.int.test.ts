@@ -73,6 +73,75 @@ onEachStore(({ startTestServer }) => {
     expect(await streamOf(server, moving)).toBe('1 2 4 4b 6')
   })
 
+  test('a resumed stream keeps the start that a time ago had at first', async () => {
+    const server = await withScans()
+    const next = async (id: string): Promise<[string, string]> => {
+      const headers = { accept: 'text/event-stream', 'last-event-id': id }
+      const { text } = await server.get(`${events}?since=-1h&limit=1`, headers)
+      const [, sentId, data] = /^id: (.*)\ndata: (.*)$/m.exec(text)!
+      return [sentId!, (JSON.parse(data!) as EventJson).payload]
+    }
+    for (const time of ['-1m', '-61m', '-59m', '-2h', '-2m'])
+      await server.send('POST', `${events}?time=${time}`, time)
+    const [first] = await next('')
+    const [second, name] = await next(first)
+    const [third, lastName] = await next(second)
+    expect([name, lastName]).toEqual(['-59m', '-2m'])
+    expect(third.split(';')[1]).toBe(first.split(';')[1])
+  })
+
+  test('a stream from now gets a late event whose time becomes its id', async () => {
+    const server = await withScans()
+    const { log } = server.server
+    const headers = { accept: 'text/event-stream' }
+    const ending = new AbortController()
+    const response = await fetch(`${server.url}${events}?from=now`, {
+      headers,
+      signal: ending.signal,
+    })
+    const { value } = await response.body!.getReader().read()
+    ending.abort()
+    expect(Buffer.from(value!).toString()).toContain(`id: ${log.status().lastId}\n`)
+    const followed = log.read('scans', { from: 'now', follow: true, limit: 1 }).toArray()
+    await log.append('scans', 'late', { time: '-5s' })
+    expect((await followed).map((event) => event.text())).toEqual(['late'])
+  })
+
+  test('a retried batch of CloudEvents is repeated, in whichever form it was stored', async () => {
+    const server = await withScans()
+    const send = async (query: string, key?: string, times = ['2019-05-03', '2019-05-02']) => {
+      const batch = times.map((day, id) => {
+        return {
+          specversion: '1.0',
+          id: `${id}`,
+          source: '/s',
+          type: 'T',
+          time: `${day}T00:00:00Z`,
+        }
+      })
+      const headers = {
+        'content-type': 'application/cloudevents-batch+json',
+        ...(key !== undefined && { 'idempotency-key': key }),
+      }
+      // Without the attributes in the payload, another time stands for another reading of the clock.
+      const path = `/v1/topics/cloud/events?onlyData=true&${query}`
+      return (await server.send('POST', path, JSON.stringify(batch), headers)).json
+    }
+    const repeated = { repeated: true, count: 2 }
+    const future = ['2999-01-01', '2999-01-02']
+    await send('time=now', 'one')
+    expect(await send('', 'one')).toMatchObject(repeated)
+    await send('', 'each')
+    expect(await send('', 'each', future)).toMatchObject(repeated)
+    const producer = 'producerId=scanner&producerSequence=0'
+    await send(producer, undefined, future)
+    expect(await send(producer)).toMatchObject(repeated)
+    expect(await send('', 'one', [...future, '2019-05-01'])).toMatchObject({
+      code: 'GOETHE_CONFLICT',
+    })
+    expect((await server.server.log.describe('cloud')).count).toBe(6)
+  })
+
   test('an event shows its time, and no hidden tag can be read or written', async () => {
     const server = await withScans()
     const { json } = await server.get('/v1/topics/scans/seek?at=2019-05-03')

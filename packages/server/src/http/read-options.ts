@@ -33,12 +33,16 @@ export interface ExactRead {
   readonly options: OrderedReadOptions
   /** Where the read would begin and end if all events were in order. */
   readonly range: ReadRange
+  /** What a stream adds to each id, so that it can continue with the same `since`. */
+  readonly idSuffix: string
 }
 
 interface Stream {
   /** The header Last-Event-ID. It is empty or missing if the client has not received any event. */
   readonly lastEventId: string | undefined
 }
+
+const sinceMark = ';since='
 
 /** Pass `stream` for server-sent events. Throws GOETHE_INVALID_ARGUMENT. */
 export function exactRead(
@@ -51,7 +55,9 @@ export function exactRead(
   const range = rangeOf(given, clock, warnings)
   // Keeps `reverse` as the caller has set it, so that the log can refuse a contradiction.
   const bounds = exactPeriod(given, clock) ?? { ...range, reverse: given.reverse }
-  return { options: { ...given, ...bounds }, range }
+  const options: OrderedReadOptions = { ...given, ...bounds }
+  const needsSince = hasMovingStart(query) && options[logOrderKey] === true && !range.reverse
+  return { options, range, idSuffix: needsSince ? `${sinceMark}${options.since as bigint}` : '' }
 }
 
 /** A time ago moves on, and a stream that continues must not skip events because of that. */
@@ -95,11 +101,12 @@ function startOf(text: string | undefined, now: bigint): OrderedReadOptions {
 
 /** Continues a stream after the last event that its client has received. */
 function restAfter(
-  lastEventId: string,
+  header: string,
   query: ReadParameters,
   options: OrderedReadOptions,
 ): OrderedReadOptions {
   const reverse = options.reverse === true
+  const [lastEventId = '', sinceText = '0'] = header.split(sinceMark)
   // A stream in time order adds the time to the id of each event that is out of order.
   const named = periodEventOfText(lastEventId)?.event
   const id = named?.id ?? parseEventId('last-event-id', lastEventId)
@@ -110,6 +117,7 @@ function restAfter(
   return {
     from: startBehind({ id, time: named?.time ?? dateOf(id) }, reverse),
     [logOrderKey]: /^cursor:|^(after|before):.*@log$/.test(query.from ?? ''),
-    ...(!reverse && hasMovingStart(query) && { since: 0n }),
+    // In time order, the id has no `since`, because no later event is older.
+    ...(!reverse && hasMovingStart(query) && { since: parseEventId('last-event-id', sinceText) }),
   }
 }

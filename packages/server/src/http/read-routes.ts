@@ -113,7 +113,10 @@ async function read(
   const stream = format === 'sse' ? { lastEventId } : undefined
   let warned: Warnings = {}
   const onWarning = (text: string): void => void (warned = warnCaller(reply, text))
-  const { options, range } = exactRead(query, stream, context.clock, { scope: request, onWarning })
+  const { options, range, idSuffix } = exactRead(query, stream, context.clock, {
+    scope: request,
+    onWarning,
+  })
   const log = logOf(request)
   const continuity = continuityOf(log, context, {
     topics,
@@ -142,7 +145,7 @@ async function read(
   await checkLowStart(log, topics, range.from)
   // The framework would read the whole feed, only to discard it.
   if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
-  const start = hasMovingStart(query) ? range.from : options.from
+  const start = hasMovingStart(query) && !isRepeated ? range.from : options.from
   const beginsAfter = options.follow === true ? idBefore(start, log) : undefined
   if (beginsAfter !== undefined && start === 'end') {
     reader = log.read(topics, { ...rest, from: { after: beginsAfter }, signal })
@@ -158,6 +161,7 @@ async function read(
   const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,
+    idSuffix,
     closingId: format === 'sse' ? closingId(log, options, range, context.clock.now()) : undefined,
     isInTimeOrder: isPeriod(options) && options[logOrderKey] !== true,
     continuity,

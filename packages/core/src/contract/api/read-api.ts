@@ -113,8 +113,9 @@ export interface ReadOptions extends ConsistencyOptions {
   match?: EventQuery | undefined
   /**
    * Where the read starts. It includes an event that is exactly there. `{ before: id }` reads backwards from the
-   * event before that one. Outside a period, a time means the time of arrival. In a period, the id of a removed event
-   * may reject with GOETHE_CONFLICT, so pass the event itself. Default: 'start', or 'end' with `reverse`.
+   * event before that one. Outside a period, a time goes by ids, and 'now' with `follow` means 'end'. In a period,
+   * the id of a removed event may reject with GOETHE_CONFLICT, so pass the event itself.
+   * Default: 'start', or 'end' with `reverse`.
    */
   from?: PositionInput | { readonly before: IdInput } | undefined
   /**
