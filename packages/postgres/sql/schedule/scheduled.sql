@@ -58,6 +58,8 @@ begin
       from goethe.keeps_time(w, excluded) is_kept),
     type = excluded.type, tags = excluded.tags, metadata = excluded.metadata, payload = excluded.payload,
     unless = excluded.unless, search = excluded.search, after = excluded.after, recurrence = excluded.recurrence
+  -- Core's scheduled-after.ts explains this field too.
+  where coalesce(excluded.metadata, '') not like '{"$scheduledAfter":"%","$keepsFormer":true%'
   returning at_ms)
   select min(at_ms) into first_ms from added;
   perform goethe.lower_due_floor(first_ms);

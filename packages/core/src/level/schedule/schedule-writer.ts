@@ -27,7 +27,7 @@ import { ruleOf } from '../../contract/schedule/calendar.js'
 import type { ConditionIndex } from './condition-index.js'
 import type { DueTimer } from './due-timer.js'
 import { type FirstTimes, checkRecurring } from '../../contract/schedule/occurrence.js'
-import { withScheduledAfter } from '../../contract/schedule/scheduled-after.js'
+import { keepsFormer, withScheduledAfter } from '../../contract/schedule/scheduled-after.js'
 import type { ScheduleClock } from './schedule-clock.js'
 import { isFromWrongClock } from '../../contract/schedule/wrong-clock.js'
 
@@ -129,6 +129,7 @@ export class ScheduleWriter {
       }
       for (const added of changes.added) {
         const name = waitingName(added.topic, added.key)
+        if (keepsFormer(added) && this.#isWaiting(name, stored)) continue
         const former = this.#remove(name, stored, operations)
         const event = withScheduledAfter(added, lastId)
         this.#add(name, event, this.#timeOf(added, former, nowMs, firstTimes), operations)
@@ -172,12 +173,16 @@ export class ScheduleWriter {
     return isFromWrongClock({ atMs, scheduledMs: order / 1000, lastIdMs, nowMs })
   }
 
+  #isWaiting(name: string, stored: Places): boolean {
+    const planned = this.#planned.get(name)
+    return planned === undefined ? stored.has(name) : planned !== null
+  }
+
   /** Returns the place that the event had. */
   #remove(name: string, stored: Places, into: StoreOperation[]): Place | undefined {
     const { store, timer } = this.#context
-    const planned = this.#planned.get(name)
-    if (planned === null || (planned === undefined && !stored.has(name))) return undefined
-    const place = planned ?? stored.get(name)
+    if (!this.#isWaiting(name, stored)) return undefined
+    const place = this.#planned.get(name) ?? stored.get(name)
     this.#planned.set(name, null)
     timer.noteRemoved()
     into.push(...deleteWaiting(store, name, place && positionOf(name, place), this.#pool))
