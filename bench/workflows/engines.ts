@@ -62,7 +62,7 @@ async function openGoethe(
       five: (run) => fiveSteps((name, work) => run.step(name, work, options)),
       refund: () => crash(new Error('A completed run was undone')),
     },
-    { strict: true, onError: crash },
+    { onError: crash },
   )
   const worker = await flows.work({ concurrency: runsAtOnceMax })
   return {

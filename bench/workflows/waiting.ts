@@ -52,7 +52,7 @@ async function measure(packages: Packages, size: number, { scale, pause }: Run):
   const { openPostgresLog } = await packages.postgres()
   const pool = newPool(await createDatabase())
   const log = await openPostgresLog(pool)
-  const flows = workflows(log, { collect }, { strict: true, watch: ['payments'], onError: crash })
+  const flows = workflows(log, { collect }, { watch: ['payments'], onError: crash })
   const worker = await flows.work({ concurrency: inFlight })
   const start = (order: number) => flows.start('collect', `order-${order}`, order)
   async function wake(order: number): Promise<number> {

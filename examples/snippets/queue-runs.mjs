@@ -14,7 +14,7 @@ const report = (run, user) =>
   run.step('render', ({ progress, signal }) => render(user, { progress, signal }), {
     maxAttempts: 12,
   })
-const flows = workflows(log, { report }, { strict: true, keepMs: 86_400_000 })
+const flows = workflows(log, { report }, { keepMs: 86_400_000 })
 
 // The id is unique until its run has ended.
 const add = (user, options) =>

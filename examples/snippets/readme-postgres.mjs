@@ -16,7 +16,7 @@ async function ticket(run, number) {
   const { data } = await run.waitFor('booking', { tags: [`seat:${number}`] }) // even for days
   return run.step('print', () => `${data.guest} has ${number}`)
 }
-const flows = workflows(log, { ticket }, { watch: ['bookings'], strict: true })
+const flows = workflows(log, { ticket }, { watch: ['bookings'] })
 const worker = await flows.work()
 console.log(await flows.run('ticket', 'ticket-12A', '12A')) //=> Lotte has 12A
 await worker.close()

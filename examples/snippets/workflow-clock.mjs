@@ -14,7 +14,7 @@ async function welcome(run, name) {
 
 const clock = manualClock()
 const log = await EventLog.open(new MemoryLevel(), { clock })
-const flows = workflows(log, { welcome }, { strict: true })
+const flows = workflows(log, { welcome })
 const worker = await flows.work()
 
 await flows.start('welcome', 'welcome-4', 'Lotte')

@@ -15,7 +15,7 @@ async function transcode(file, { onPercent }) {
 const encode = (run, file) =>
   run.step('encode', ({ progress, signal }) => transcode(file, { onPercent: progress, signal }))
 
-const flows = workflows(log, { encode }, { strict: true })
+const flows = workflows(log, { encode })
 const worker = await flows.work({ limit: { name: 'encoder', concurrency: 4 } })
 
 async function showProgress(id, response) {

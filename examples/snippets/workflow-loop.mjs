@@ -24,7 +24,7 @@ async function payroll(run, { last = 0, unpaid = [] }) {
 }
 //#endregion
 
-const flows = workflows(log, { payroll }, { strict: true })
+const flows = workflows(log, { payroll })
 const worker = await flows.work()
 console.log(await flows.run('payroll', 'payroll-may', {})) //=> { unpaid: [] }
 console.log([...paid.values()]) //=> [ 1, 2, 3 ]

@@ -87,7 +87,7 @@ test.each<[Trouble, number]>([
     using _warn = vi.spyOn(console, 'warn').mockReturnValue()
     const [bank, clock] = [new Bank(trouble), manualClock()]
     await using log = await EventLog.open(new MemoryLevel(), { clock })
-    const flows = workflows(log, define(bank), { strict: true, watch: ['theatre'], onFailure() {} })
+    const flows = workflows(log, define(bank), { watch: ['theatre'], onFailure() {} })
     await using worker = await flows.work()
     await log.append('theatre', { type: 'Refused', tags: ['order:17'] })
     await flows.start('fulfil', 'fulfil-17', { order: 17, seat: '12A', cents: 4000 })

@@ -17,7 +17,7 @@ async function fulfil(run) {
     throw error
   }
 }
-const flows = workflows(log, { fulfil, invoice }, { strict: true, onFailure() {} })
+const flows = workflows(log, { fulfil, invoice }, { onFailure() {} })
 const worker = await flows.work()
 await flows.start('fulfil', 'fulfil-17')
 await flows.start('invoice', 'invoice-16')
@@ -29,11 +29,8 @@ const runs = workflowRuns(log)
 let after
 do {
   const page = await runs.list({ state: 'failed', after })
-  for (const { id, parent, error, isUndone, isUndoing } of page.runs) {
-    if (isUndone) continue
-    const { afterFailure } = await runs.describe(id)
-    if (isUndoing || (!parent && !afterFailure)) await runs.retry(id)
-    else console.log(`Check ${id}: ${error.message}`) //=> Check fulfil-17: No paper
+  for (const { id, parent } of page.runs) {
+    if (!parent) await runs.retry(id).catch(() => console.log(`Check ${id}`)) //=> Check fulfil-17
   }
   after = page.next
 } while (after)

@@ -51,7 +51,7 @@ async function refund(run, { input: cents, key, result }) {
 }
 
 const onFailure = ({ error }) => console.log(error?.message) //=> The theatre has not confirmed
-const settings = { strict: true, watch: ['theatre'], onFailure }
+const settings = { watch: ['theatre'], onFailure }
 const flows = workflows(log, { fulfil, release, refund }, settings)
 const worker = await flows.work()
 

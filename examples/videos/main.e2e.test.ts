@@ -40,7 +40,7 @@ test('SIGTERM ends the program during a long step, which loses no attempt', asyn
   const flows = workflows(log, { produce: (run) => run.step('transcode', () => 'quick') })
   await using _worker = await flows.work()
   await flows.result('stuck')
-  expect(await flows.historyOf('stuck')).toMatchObject([
+  expect((await flows.describe('stuck')).timeline).toMatchObject([
     { type: 'Started' },
     { type: 'Done', attempt: 1 },
     { type: 'Completed' },

@@ -32,11 +32,7 @@ export function videoFlows(log: VideoLog, services: Services) {
     }
   }
   // The runs are the only record of the videos, so they stay.
-  return workflows(
-    log,
-    { produce },
-    { strict: true, watch: ['captions', 'captions-failed'], keepMs: Infinity },
-  )
+  return workflows(log, { produce }, { watch: ['captions', 'captions-failed'], keepMs: Infinity })
 }
 
 export type VideoFlows = ReturnType<typeof videoFlows>

@@ -99,7 +99,9 @@ test('a step that hangs is aborted and tried again', async () => {
   })
   await upload('a')
   await idle()
-  expect((await flows.historyOf('a')).at(-1)).toMatchObject({ error: { message: 'Too slow' } })
+  expect((await flows.describe('a')).timeline.at(-1)).toMatchObject({
+    error: { message: 'Too slow' },
+  })
   clock.advance(1000)
   await idle()
   expect(await stateOf('a')).toEqual({ status: 'Published' })

@@ -16,7 +16,68 @@ export interface Edit {
   readonly to: string
 }
 
+const replacedWarningsOfWorkflows = [
+  'RUN_ID_TAKEN',
+  'RETRY_UNCHECKED',
+  'REPEATED_NAME',
+  'WORK_AFTER_CANCEL',
+  'WAIT_NOT_REACHED',
+  'RETURN_IN_REPLAY',
+  'EQUAL_WAITS',
+  'EVENT_BEFORE_REUSE',
+  'WAIT_SHARED',
+  'TRIGGER_OLD_EVENTS',
+  'TRIGGER_SHARED',
+]
+
+const adviceOnWorkflows = 'snippets/advice/workflows.test.ts'
+
 export const upgradeSteps: readonly UpgradeStep[] = [
+  {
+    title: "Guard each change in the past of a workflow's runs",
+    removes: ['doubt'],
+    edits: [
+      {
+        file: 'snippets/workflow-check.mjs',
+        from: "  await run.step('audit'",
+        to: "  if (run.patched('audit')) await run.step('audit'",
+      },
+      {
+        file: 'snippets/workflow-check.mjs',
+        from: " //=> fulfil-17 { added: [ 'audit' ], dropped: [] }",
+        to: '',
+      },
+    ],
+  },
+  {
+    title: 'Say which event a wait needs, await each step, and shield each clean-up',
+    removes: replacedWarningsOfWorkflows.map((code) => `GOETHE_${code}`),
+    edits: [
+      ...replacedWarningsOfWorkflows.filter((code) => !code.startsWith('WAIT_')),
+      'NOT_AWAITED',
+      'REUSED_RUN_ERASED',
+    ].map((code) => withoutAdvice(code, adviceOnWorkflows)),
+  },
+  {
+    title: 'Use `describe` and `list` to inspect runs',
+    removes: ['Workflows.waiting', 'Workflows.failed'],
+    edits: [
+      {
+        file: 'videos/main.e2e.test.ts',
+        from: "await flows.historyOf('stuck')",
+        to: "(await flows.describe('stuck')).timeline",
+      },
+      {
+        file: 'videos/videos.test.ts',
+        from: "(await flows.historyOf('a'))",
+        to: "(await flows.describe('a')).timeline",
+      },
+    ],
+  },
+  {
+    title: 'Erase runs before you redact all topics',
+    edits: [withoutAdvice('RUNS_NOT_ERASED', adviceOnWorkflows)],
+  },
   {
     title: 'Pass `skipTrimmed` to commands on trimmed topics',
     edits: [
@@ -149,9 +210,8 @@ export const upgradeSteps: readonly UpgradeStep[] = [
 ]
 
 /** Turns off the test of a warning that has become an error. */
-function withoutAdvice(code: string): Edit {
-  const file = 'snippets/advice/logs.int.test.ts'
-  return { file, from: `follow('${code}',`, to: `void ('${code}',` }
+function withoutAdvice(code: string, file = 'snippets/advice/logs.int.test.ts'): Edit {
+  return { file, from: `follow('${code}',`, to: `void Array.of('${code}',` }
 }
 
 /** Leaves out the lines of `broken` whose missing name an upgrade step removes. */

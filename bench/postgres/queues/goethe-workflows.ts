@@ -13,7 +13,7 @@ export const oneStepWorkflows: JobQueueKind = {
     let worker: Worker | undefined
     let sent = 0
     const mail = (run: Run, job: Job) => run.step('send', () => handleJob(job))
-    const flows = workflows(log, { mail }, { strict: true, onError: crash })
+    const flows = workflows(log, { mail }, { onError: crash })
     const send = (job: Job) => flows.start('mail', `mail-${sent++}`, job)
     return {
       send,

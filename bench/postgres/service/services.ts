@@ -64,7 +64,7 @@ async function startGoethe(packages: Packages, url: string, handle: Handle): Pro
   await workflows(
     log,
     { job: (run, data: unknown) => run.step('work', () => handle(data)) },
-    { strict: true, onError: crash },
+    { onError: crash },
   ).work()
   for (const { queue, cron } of dailyJobs) {
     await log.schedule(queue, { type: 'Daily' }, { key: 'daily', cron })

@@ -2,7 +2,7 @@ import { ArgumentError } from '@goethe/core'
 import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal'
 import { checkFunction, checkId, checkTags } from './checks.js'
 import { started } from './journal/changes.js'
-import { type Draft, type RunData, undoFormat } from './journal/stored-form.js'
+import { type Draft, type RunData, format as highestFormat } from './journal/stored-form.js'
 import { storableValue } from './values/value.js'
 import type { Definitions, Workflow } from './workflows-api.js'
 
@@ -41,7 +41,7 @@ export class Catalog {
     version,
     format,
   }: Pick<RunData['Started'], 'workflow' | 'version' | 'format'>): Definition | { lacks: string } {
-    if (format > undoFormat) return { lacks: `format ${format} of the journal` }
+    if (format > highestFormat) return { lacks: `format ${format} of the journal` }
     const definition = this.#byName.get(workflow)
     if (definition !== undefined && version <= definition.version) return definition
     return { lacks: `version ${version} of the workflow '${workflow}'` }

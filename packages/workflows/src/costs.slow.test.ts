@@ -32,7 +32,7 @@ function counting(
   return [counted, counts]
 }
 
-test('a run of five steps takes one read, and a write for its start and for each step', async () => {
+test('a run of five steps takes one read, and a write for its start, its first turn and each step', async () => {
   const [log, counts] = counting((await setUp(inMemory)).log)
   async function five(run: Run): Promise<void> {
     for (let step = 0; step < 5; step++) await run.step('step', () => step)
@@ -42,7 +42,7 @@ test('a run of five steps takes one read, and a write for its start and for each
   Object.assign(counts, { writes: 0, reads: 0, events: 0 })
   await flows.start('five', 'r')
   await worker.idle()
-  expect(counts).toEqual({ writes: 6, reads: 1, events: 1 })
+  expect(counts).toEqual({ writes: 7, reads: 1, events: 1 })
 })
 
 test('quick steps share an extension of their delivery, and slow ones keep their run alive', async () => {

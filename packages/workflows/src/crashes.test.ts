@@ -112,11 +112,13 @@ test('a run that crashes its process takes no other run with it', async () => {
   ])
 })
 
-test('a run that a dead process had begun cleans up, although it looked queued when it was cancelled', async () => {
+test('a run that a dead process had begun cleans up after a cancellation', async () => {
   const gate = new Gate()
   let cleanUps = 0
   const job = (run: Run): Promise<unknown> =>
-    run.step('book', gate.work).finally((): unknown => run.step('release', () => cleanUps++))
+    run
+      .step('book', gate.work)
+      .finally((): unknown => run.step('release', () => cleanUps++, { shielded: true }))
   const machine = await boot()
   const first = workflows(machine.log, { job })
   await first.start('job', 'r')

@@ -46,3 +46,11 @@ test('a chain of causes ends at a circle, and after four', () => {
   for (let count = 0; count < 9; count++) error = new Error('outer', { cause: error })
   expect(JSON.stringify(storedError(error)).match(/"cause"/gu)).toHaveLength(4)
 })
+
+test('an error without a name of its own gets that of its class', () => {
+  class CardDeclined extends Error {}
+  class Stopped extends Error {}
+  const errors = [new CardDeclined(), new Stopped(), new Error('Plain'), new RangeError('Own')]
+  const names = ['CardDeclined', 'Error', 'Error', 'RangeError']
+  expect(errors.map((error) => storedError(errorOf(storedError(error))).name)).toEqual(names)
+})

@@ -46,6 +46,9 @@ export const foreverMs = 100 * 365 * 24 * 60 * 60_000
 /** A run stops after it was interrupted this often without any progress. */
 export const crashesMax = 5
 
+/** A run stops after no worker's code has fitted it for this long. That leaves time for a rolling update or a rollback. */
+export const heldMsMax = 20 * 60_000
+
 /** From this many interruptions on, runs take turns. So a run that crashes its process takes no other with it. */
 export const crashesUntilAlone = 3
 

@@ -19,7 +19,7 @@ export type Run<Log = BasicLogApi> = TypedRun<EventTypeOf<Log>, StoredEventOf<Lo
 
 /**
  * Each method is an operation: the journal stores its outcome under its name, and a replay gets that outcome again.
- * Give each its own name; only sleeps and waits may repeat theirs in a strict run.
+ * A repeated name gets a counter. Each stored outcome must lead to the same operations in every replay.
  * The function must await nothing but operations, and combinations of them.
  */
 export interface TypedRun<Type extends string, Received, Appended> {
@@ -28,10 +28,14 @@ export interface TypedRun<Type extends string, Received, Appended> {
   readonly version: number
   /**
    * True while the function repeats its past, and in a dry run, which may give it invented results. Use it to keep logs
-   * quiet, but never to choose an operation. It is false inside a step. Report a caught error in a step, because a
-   * release may throw it for the first time during a replay.
+   * quiet, but never to choose an operation. It is false inside a step.
    */
   readonly isReplaying: boolean
+  /**
+   * Guards a change of the code. It is true for a run that has not passed this place yet, and false for one that has
+   * passed it with the old code. The answer to a name stays the same until `continueWith`.
+   */
+  patched(name: string): boolean
   /** A step whose result the journal changes, such as an instance of a class. The function gets the stored form. */
   step<Value, Given = any>(
     name: IfChanged<Value, string>,
@@ -158,7 +162,7 @@ export interface WaitOptions {
   timeoutMs?: number | undefined
   /**
    * Only events after this id count, or with 'start' those after the write or the event that has started the run.
-   * Default: all events.
+   * Default: all events, or with `reuse` those after the end of the earlier run.
    * Without an id, a repeated wait with the same name and query begins after the event of the one before.
    */
   after?: bigint | 'start' | undefined

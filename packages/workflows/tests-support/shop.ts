@@ -13,6 +13,8 @@ export class Shop {
   readonly clock = manualClock()
   readonly steps: { name: string; key: string; by: Release }[] = []
   isBroken = false
+  /** The releases whose code has renamed the first step of an order. */
+  readonly renaming = new Set<Release>()
   log!: BasicLogApi
   old!: Workflows
   new!: Workflows
@@ -30,7 +32,7 @@ export class Shop {
     const options = {
       ...(strict && { strict }),
       watch: ['payments'],
-      onError: (error: unknown) => shop.#errors.push(error),
+      onError: (error: unknown) => String(error).includes(' is held.') || shop.#errors.push(error),
     }
     shop.log = await open(shop.clock)
     shop.old = released.workflows(shop.log, shop.#definitions('old'), options)
@@ -62,10 +64,11 @@ export class Shop {
         },
         { maxAttempts: 1 },
       )
+    const { renaming } = this
     return {
       parcel: (run: Run, value: unknown) => step(run, 'ship', value),
       async order(run: Run, input: unknown) {
-        const value = await step(run, 'reserve', input)
+        const value = await step(run, renaming.has(by) ? 'hold' : 'reserve', input)
         try {
           await awaitPayment(run, 1)
         } catch (error) {
@@ -73,6 +76,14 @@ export class Shop {
           throw error
         }
         return run.child('parcel', 'parcel', value)
+      },
+      async batch(run: Run) {
+        try {
+          await step(run, 'ship')
+        } catch (error) {
+          await step(run, 'refund')
+          throw error
+        }
       },
       trip: (run: Run) => run.child('hotel', 'booking'),
       booking: (run: Run) =>

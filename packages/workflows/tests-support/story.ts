@@ -18,13 +18,15 @@ export interface Plot {
   /** The workflow 'part', for children. */
   readonly part?: Program
   readonly broken?: readonly string[]
-  /** Default: true. */
+  /** Default: false. */
   readonly strict?: boolean
 }
 
 export class Story {
   readonly effects: string[] = []
   readonly broken: Set<string>
+  /** What the workers have reported of held runs. */
+  readonly reports: string[] = []
   readonly #bench: Bench
   readonly #plot: Plot
   #deployed: Deployed | undefined
@@ -48,8 +50,12 @@ export class Story {
     return this.#deployed!.flows
   }
 
+  get log(): Bench['log'] {
+    return this.#bench.log
+  }
+
   async release(release: number): Promise<void> {
-    const { job, part = job, strict = true } = this.#plot
+    const { job, part = job, strict = false } = this.#plot
     const contextOf = (run: Run): Context => ({
       run,
       release,
@@ -63,7 +69,13 @@ export class Story {
     await this.#deployed?.worker.close()
     this.#deployed = await this.#bench.deploy(
       { job: (run) => job(contextOf(run)), part: (run) => part(contextOf(run)) },
-      { strict },
+      {
+        strict,
+        onError: (error) =>
+          String(error).includes(' is held.')
+            ? this.reports.push(String(error))
+            : this.#bench.errors.push(error),
+      },
     )
   }
 
@@ -82,9 +94,10 @@ export class Story {
     await this.pass()
   }
 
-  /** The run's state, and its effects so far. */
-  async summary(): Promise<string> {
-    const { state, error } = await this.flows.describe('r')
-    return `${error?.name === 'Stopped' ? 'stopped' : state}: ${this.effects.join(' ')}`
+  /** The run's state, and the effects so far. */
+  async summary(id = 'r'): Promise<string> {
+    const { state, error, heldBecause } = await this.flows.describe(id)
+    const shown = heldBecause ? 'held' : error?.name === 'Stopped' ? 'stopped' : state
+    return `${shown}: ${this.effects.join(' ')}`
   }
 }

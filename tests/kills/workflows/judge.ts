@@ -6,7 +6,7 @@ import { counters, tagOf, tripTagOf } from './orders.js'
 const linearizable = { consistency: 'linearizable' } as const
 
 /** Prompts may be repeated, and a run is resumed after each interruption. */
-const repeatable = ['Woken', 'Resumed']
+const repeatable = ['Woken', 'QuietWoken', 'Resumed']
 
 const orderRecords = [
   'Started',
@@ -38,9 +38,7 @@ export async function judge(
   log: BasicLogApi,
   results: readonly unknown[],
 ): Promise<Record<'runs' | 'records' | 'events' | 'refunds' | 'resumptions', number>> {
-  const stored = await log.read('workflows', linearizable).toArray()
-  // A run is copied when it stores its first undo.
-  const journal = stored.filter(({ metadata }) => metadata?.['carriedFrom'] === undefined)
+  const journal = await log.read('workflows', linearizable).toArray()
   const ledger = await log.read('ledger', linearizable).toArray()
   const records = journal.filter(({ type }) => !repeatable.includes(type!))
   const [recordsOf, eventsOf] = [byTag(records), byTag(ledger)]

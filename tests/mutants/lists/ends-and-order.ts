@@ -91,15 +91,6 @@ export const mutants: Mutant[] = [
     tests: ['packages/store/src/large-after-small.int.test.ts'],
   },
   {
-    name: 'only a hundred cancelled runs warn of their waits',
-    promise: 'A run finishes its clean-up',
-    file: 'packages/workflows/src/execution/past-wait.ts',
-    before: '{ scope: {} }',
-    after: '{}',
-    tests: ['packages/workflows/src/execution/past-wait.test.ts'],
-    title: 'each of many',
-  },
-  {
     name: 'each renewal moves the end of a scan of one topic',
     promise: 'No gap, no duplicate',
     file: 'packages/core/src/level/read/topic-scan.ts',

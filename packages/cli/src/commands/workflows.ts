@@ -36,6 +36,12 @@ export function workflowsCommand(shell: Shell): Command {
     .option('--tag <tag>', 'list or retry only the runs that were started with this tag')
     .option('--owing', 'list, count or retry only the stopped runs that still owe an undo')
     .addOption(
+      new Option(
+        '--held',
+        'list or count only the runs that the code of the workers does not fit',
+      ).conflicts(['owing', 'retry']),
+    )
+    .addOption(
       new Option('--counts', 'count the runs in each state, and the workers').conflicts([
         'state',
         'tag',
@@ -51,7 +57,7 @@ export function workflowsCommand(shell: Shell): Command {
     .option('--cancel', 'cancel the run, which then cleans up and runs its undos')
     .option(
       '--force',
-      'with --cancel: end the run at once, without a worker and without clean-up or undos; with --retry: skip a failed undo, or overrule a stop about names or a clean-up',
+      'with --cancel: end the run at once, without a worker and without clean-up or undos; with --retry: go on despite work after the error, or overrule the stop or the hold that the run shows',
     )
     .addOption(
       new Option('--retry', 'continue the failed run, or all failed runs of --workflow').conflicts(
@@ -69,17 +75,18 @@ export function workflowsCommand(shell: Shell): Command {
 it has work to do, and queued until a worker begins it. A step appears in the timeline when its first
 attempt has ended. An unknown id gives the exit code ${exitCode.notFound}.`,
       `--cancel and --retry store a request, which a worker of the application then carries out. --cancel and a
-retry of many runs ask for confirmation, unless you pass --yes. A retry repeats the operation that failed,
-and does not undo those that ran after it. A retry of many runs leaves children to their parents.
-If a run has stopped because a name could go to another call, check the outcomes that its error lists.
---retry --force then uses them again. A run that has undone its work cannot be retried. If an undo has
-failed, --retry continues it.`,
+retry of many runs ask for confirmation, unless you pass --yes. --cancel also ends a stopped run.
+A retry repeats the operation that failed. It refuses a run that has finished further work after its
+error, unless you pass --force with the id of that run. A retry of many runs leaves these out, and leaves
+children to their parents. A run that has undone its work cannot be retried. If an undo has failed,
+--retry continues it, and --retry --force skips it.`,
       `On a server, you need permission to read the journal, and for --cancel and --retry to append to it.
 To see queued runs and workers, you need the permission consume.`,
     ],
     examples: [
       ['goethe workflows --state failed', 'list the failed runs with their errors'],
       ['goethe workflows --owing', 'list the stopped runs that still owe an undo'],
+      ['goethe workflows --held', 'list the runs that a release does not fit'],
       ['goethe workflows order-17', 'show the steps, attempts, waits and errors of a run'],
       ['goethe workflows order-17 --retry', 'continue it after you have removed the cause'],
       ['goethe workflows --workflow fulfil --retry', 'retry all failed runs of a workflow'],
@@ -92,7 +99,7 @@ function checkUsage(id: string | undefined, options: Options): void {
   const refuse = (message: string) => new Failure(message, { exitCode: exitCode.wrongUsage })
   const [forRun, forList] = [
     given('cancel', 'stacks', 'force'),
-    given('state', 'workflow', 'tag', 'owing', 'limit', 'counts'),
+    given('state', 'workflow', 'tag', 'owing', 'held', 'limit', 'counts'),
   ]
   if (id === undefined && forRun) throw refuse(`--${forRun} needs the id of a run`)
   if (id !== undefined && forList) throw refuse(`--${forList} is for lists, so leave out the id`)
@@ -102,6 +109,8 @@ function checkUsage(id: string | undefined, options: Options): void {
     throw refuse('Only failed runs can be retried')
   if (options.owing && (options.state ?? 'failed') !== 'failed')
     throw refuse('--owing finds only failed runs, so leave out --state')
+  if (options.held && (options.state ?? 'running') !== 'running')
+    throw refuse('--held finds only running runs, so leave out --state')
   if (options.force && !given('cancel', 'retry')) throw refuse('--force needs --cancel or --retry')
 }
 
@@ -169,12 +178,12 @@ async function cancel(
 ): Promise<void> {
   const { force = false } = options
   const name = escapeControls(id)
-  const { endedAt, isOwing, isUndoing } = await runs.describe(id)
+  const { endedAt, error, isOwing, isUndoing } = await runs.describe(id)
   if (isOwing && isUndoing && !force)
     throw new Failure(`Run ${name} has stopped among its undos`, {
       advice: '--retry continues them, and --cancel --force gives them up',
     })
-  if (endedAt === undefined || isOwing) {
+  if (endedAt === undefined || error?.name === 'Stopped') {
     const question = force ? `End run ${name} without clean-up?` : `Cancel run ${name}?`
     await confirm(shell, question, options)
     if (await runs.cancel(id, { force })) {
@@ -200,11 +209,16 @@ async function retry(
 ): Promise<void> {
   const name = escapeControls(id)
   const cleanUps = escapeControls(aftermathText(await runs.describe(id)))
-  if (cleanUps !== '')
-    await shell.notes.line(`The retry does not undo what ran after the failure: ${cleanUps}`)
-  if (await runs.retry(id, { force: options.force }))
+  if (await runs.retry(id, { force: options.force })) {
+    if (cleanUps !== '')
+      await shell.notes.line(`The retry does not undo what ran after the failure: ${cleanUps}`)
     return report(shell, options, { id, retried: true }, `${name} will be continued by a worker`)
-  const { state, isUndone } = await runs.describe(id)
+  }
+  const { state, isUndone, heldBecause } = await runs.describe(id)
+  if (heldBecause !== undefined)
+    throw new Failure(`Run ${name} is held, and needs no retry once a worker has its code`, {
+      advice: escapeControls(heldBecause),
+    })
   if (isUndone)
     throw new Failure(`Run ${name} has undone its work, so it cannot be retried`, {
       advice: 'Start a new run instead',

@@ -1,17 +1,19 @@
 /** What `goethe workflows` does with many runs. */
+import { ArgumentError } from '@goethe/core'
 import type { RunStateName, RunStatus, WorkflowRuns } from '@goethe/workflows'
 import { confirm } from '../removal/confirm.js'
 import { type LogCommandOptions, isJson } from '../opening/log-command.js'
 import { escapeControls } from '../output/payload.js'
 import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
-import { aftermathText, countLines, jsonOfRun, runListLines } from './run-view.js'
+import { countLines, jsonOfRun, runListLines } from './run-view.js'
 
 export interface ListOptions extends LogCommandOptions {
   state?: RunStateName | 'queued'
   workflow?: string
   tag?: string
   owing?: true
+  held?: true
   limit?: number
   yes?: true
 }
@@ -20,7 +22,7 @@ export interface ListOptions extends LogCommandOptions {
 export const rowsDefault = 100
 const pageMax = 1000
 
-/** The runs whose clean-ups the question before a retry names. */
+/** The refused runs that a retry of many names. */
 const namedRunsMax = 10
 
 export async function list(shell: Shell, runs: WorkflowRuns, options: ListOptions): Promise<void> {
@@ -29,10 +31,11 @@ export async function list(shell: Shell, runs: WorkflowRuns, options: ListOption
     for await (const run of listed(shell, runs, options)) await output.json(jsonOfRun(run))
     return
   }
-  const { state, owing, limit = rowsDefault } = options
+  const { state, owing, held, limit = rowsDefault } = options
   const rows: RunStatus[] = []
   for await (const run of listed(shell, runs, { ...options, limit: limit + 1 })) rows.push(run)
   if (rows.length === 0 && owing) return notes.line('no stopped runs that owe an undo')
+  if (rows.length === 0 && held) return notes.line('no held runs')
   if (rows.length === 0) return notes.line(state === undefined ? 'no runs' : `no ${state} runs`)
   await output.lines(runListLines(rows.slice(0, limit), output.colors))
   if (rows.length > limit) await notes.line('There are more runs; --limit or --json lists them')
@@ -45,10 +48,12 @@ export async function count(
   options: ListOptions,
   workers: number | undefined,
 ): Promise<void> {
-  const { workflow, owing, limit } = options
-  const counts = await runs.counts({ workflow, owing, limit })
-  if (isJson(options, output)) return output.json({ ...counts, workers })
-  await output.lines(countLines(counts, workers))
+  const { workflow, owing, held, limit } = options
+  const counts = await runs.counts({ workflow, owing, held, limit })
+  const { running } = owing || held ? counts : await runs.counts({ workflow, held: true, limit })
+  const marked = { ...counts, ...(running > 0 && { held: running }) }
+  if (isJson(options, output)) return output.json({ ...marked, workers })
+  await output.lines(countLines(marked, workers))
   if (counts.isPartial) await notes.line('A count with + has stopped early; --limit counts further')
 }
 
@@ -65,16 +70,20 @@ export async function retryAll(
     await notes.line(
       `This leaves out ${plural(children, 'child run')}. Retry their parents, which retries both.`,
     )
-  if (ids.length > 0) {
-    await noteCleanUps(shell, runs, ids)
-    await confirm(shell, `Retry ${plural(ids.length, 'failed run')}?`, options)
-  }
-  let retried = 0
+  if (ids.length > 0) await confirm(shell, `Retry ${plural(ids.length, 'failed run')}?`, options)
+  let [retried, refused] = [0, 0]
   for (const id of ids) {
     signal.throwIfAborted()
-    if (await runs.retry(id).catch(unlessRemoved)) retried++
+    try {
+      if (await runs.retry(id).catch(unlessRemoved)) retried++
+    } catch (error) {
+      if (!(error instanceof ArgumentError)) throw error
+      if (++refused <= namedRunsMax) await notes.line(escapeControls(error.message))
+    }
   }
-  if (isJson(options, output)) return output.json({ retried })
+  if (refused > 0)
+    await notes.line(`This has left out ${plural(refused, 'run')} that you must check.`)
+  if (isJson(options, output)) return output.json({ retried, ...(refused > 0 && { refused }) })
   await output.line(`${plural(retried, 'run')} will be continued by a worker`)
 }
 
@@ -95,24 +104,6 @@ async function failedRuns(
   return { ids: ids.reverse(), children, undone }
 }
 
-async function noteCleanUps(
-  { notes, signal }: Shell,
-  runs: WorkflowRuns,
-  ids: string[],
-): Promise<void> {
-  let cleaned = 0
-  for (const id of ids) {
-    signal.throwIfAborted()
-    const run = await runs.describe(id).catch(unlessRemoved)
-    if (run?.afterFailure !== undefined && ++cleaned <= namedRunsMax)
-      await notes.line(escapeControls(`${id} ran after its failure: ${aftermathText(run)}`))
-  }
-  if (cleaned > 0)
-    await notes.line(
-      `${plural(cleaned, 'run')} ran operations after the failure. A retry does not undo them.`,
-    )
-}
-
 /** A sweep may remove a run after the list has found it. */
 function unlessRemoved(error: Error): undefined {
   if (error.name !== 'UnknownRunError') throw error
@@ -121,9 +112,15 @@ function unlessRemoved(error: Error): undefined {
 async function* listed(
   { signal }: Shell,
   runs: WorkflowRuns,
-  { state, workflow, tag, owing, limit = Infinity }: ListOptions,
+  { state, workflow, tag, owing, held, limit = Infinity }: ListOptions,
 ): AsyncGenerator<RunStatus> {
-  const search = { state: state === 'queued' ? 'running' : state, workflow, tag, owing } as const
+  const search = {
+    state: state === 'queued' ? 'running' : state,
+    workflow,
+    tag,
+    owing,
+    held,
+  } as const
   let after: string | undefined
   let left = limit
   do {

@@ -24,7 +24,10 @@ export function runListLines(runs: readonly RunStatus[], colors: Colors): string
   return tableLines(runs, runColumns, colors)
 }
 
-export function countLines(counts: RunCounts, workers: number | undefined): string[] {
+export function countLines(
+  counts: RunCounts & { held?: number },
+  workers: number | undefined,
+): string[] {
   const textOf = (state: RunStateName, count = counts[state]): string =>
     `${count}${counts.partial?.includes(state) ? '+' : ''}`
   const queued =
@@ -32,6 +35,7 @@ export function countLines(counts: RunCounts, workers: number | undefined): stri
   const others = ['waiting', 'completed', 'failed', 'cancelled'] as const
   return fieldLines([
     ['running', textOf('running') + queued],
+    ...(counts.held ? [['held', `${counts.held}; --held lists them`] as const] : []),
     ...others.map((state) => [state, textOf(state)] as const),
     ['workers', String(workers ?? 'unknown without the permission consume')],
   ])
@@ -58,6 +62,7 @@ export function runLines(
     ['run', run.id],
     ['workflow', workflow && `${workflow}, version ${version}`],
     ['state', stateText(run)],
+    ['held because', run.heldBecause],
     ['parent', run.parent],
     ['tags', run.tags.join(' ')],
     ['started', formatTime(run.startedAt)],
@@ -109,6 +114,7 @@ const timelineColumns = [
 function stateText({
   state,
   isQueued,
+  heldBecause,
   isCancelling,
   isCancelIgnored,
   isErased,
@@ -118,6 +124,7 @@ function stateText({
 }: RunStatus): string {
   const name = isQueued ? (state === 'waiting' ? 'delayed' : 'queued') : state
   const marks = [
+    heldBecause !== undefined && 'held',
     isCancelling && 'cancelling',
     isCancelIgnored && 'despite cancellation',
     isOwing ? 'owes undos' : isUndoing && 'undoing',
@@ -142,7 +149,8 @@ function tookText({ startedAt, endedAt }: RunStatus): string {
   return endedAt === undefined ? '' : formatDuration(endedAt.getTime() - startedAt.getTime())
 }
 
-function summaryOf({ error, waits, endedAt, result, progress }: RunStatus): string {
+function summaryOf({ heldBecause, error, waits, endedAt, result, progress }: RunStatus): string {
+  if (heldBecause !== undefined) return heldBecause
   if (error !== undefined) return errorText(error)
   if (waits.length > 0) return waits.map((wait) => `${wait.name}: ${waitText(wait)}`).join('; ')
   return readableJson(endedAt === undefined ? progress : result) ?? ''

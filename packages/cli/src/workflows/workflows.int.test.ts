@@ -121,8 +121,9 @@ function commonTests(): void {
     expect(jsonLines((await redact('* --dry-run')).stdout)).toEqual([
       { wouldRedact: 1, wouldEraseRuns: 2 },
     ])
-    for (const line of ['people', '* --keep-runs', '* --type Joined'])
+    for (const line of ['people', '* --type Joined'])
       expect((await redact(line)).stderr).toMatch(/'mails' still has .*GOETHE_RUNS_NOT_ERASED/)
+    expect(await redact('* --keep-runs')).toMatchObject({ code: 0 })
     const { stdout, stderr } = await redact('*')
     expect(jsonLines(stdout)).toEqual([{ count: 0, erasedRuns: 2 }])
     expect(stderr).not.toContain('GOETHE_')
@@ -184,7 +185,7 @@ describe('in a directory', () => {
     })
   })
 
-  test('shows causes, clean-ups and ignored cancellations, and retries all failed runs of a workflow', async () => {
+  test('shows causes, clean-ups and ignored cancellations, and a retry of many leaves out those that went on', async () => {
     const cause = Object.assign(new Error('Refused'), { status: 402 })
     async function book(run: Run) {
       const pay = () => Promise.reject(new Error('No money', { cause }))
@@ -212,10 +213,12 @@ describe('in a directory', () => {
     expect((await goethe('stubborn --text')).stdout).toContain('completed, despite cancellation')
     expect(await goethe('--retry --workflow book')).toMatchObject({ code: 2 })
     expect(await goethe('--retry --workflow book --yes --text')).toMatchObject({
-      stdout: '2 runs will be continued by a worker\n',
-      stderr: expect.stringMatching(/leaves out 1 child run.*book ran after its failure: release/s),
+      stdout: '0 runs will be continued by a worker\n',
+      stderr: expect.stringMatching(
+        /leaves out 1 child run.*'second' has gone on.*'release'.*left out 2 runs/s,
+      ),
     })
-    expect(await results('--state failed')).toMatchObject([{ id: 'trip' }, { id: 'trip/seat' }])
+    expect(await results('--state failed')).toHaveLength(4)
   })
 
   test('shows what a run owes, and retries its undos but no undone run', async () => {
@@ -255,20 +258,39 @@ describe('in a directory', () => {
     )
   })
 
-  test('--force finishes one run whose retry has stopped', async () => {
+  test('--force finishes one run that has gone on after its error', async () => {
     {
       await using log = await place.open()
       await workflows(log, definitions).start('notify', 'r')
     }
     await work()
     hasPaper = true
-    expect(await goethe('r --retry')).toMatchObject({ code: 0 })
-    await work()
-    expect(await results('r')).toMatchObject([{ error: { name: 'Stopped' } }])
+    expect((await goethe('r --retry')).stderr).toContain("after its error, with 'mail'")
     expect(await goethe('--workflow notify --retry --force --yes')).toMatchObject({ code: 2 })
-    await results('r --retry --force')
+    expect((await goethe('r --retry --force')).stderr).toContain('after the failure: mail')
     await work()
     expect(await results('r')).toMatchObject([{ state: 'completed' }])
+  })
+
+  test('lists, counts and explains a held run, and cancels a stopped one', async () => {
+    await work({ collect: [1, 2] })
+    {
+      await using log = await place.open()
+      const release = {
+        collect: (run: Run) => run.sleep('rest', 1),
+        stuck: () => new Promise(() => undefined),
+      }
+      const flows = workflows(log, release, { watch: ['payments'], onError() {}, onFailure() {} })
+      await using worker = await flows.work()
+      await flows.start('stuck', 'stuck')
+      await log.append('payments', { type: 'Paid', tags: ['order:1'] })
+      await worker.idle()
+    }
+    expect(await results('--held')).toMatchObject([{ id: 'order-1' }])
+    expect(await results('--counts')).toMatchObject([{ running: 1, held: 1 }])
+    expect((await goethe('order-1 --text')).stdout).toMatch(/running, held\nheld because +The code/)
+    expect((await goethe('order-1 --retry')).stderr).toContain("the code begins 'rest'")
+    expect(await results('stuck --cancel --yes')).toEqual([{ id: 'stuck', cancelled: true }])
   })
 
   test('the timeline names the event that has ended a wait', async () => {

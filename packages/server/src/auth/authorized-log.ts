@@ -66,7 +66,7 @@ import {
   nameBytes,
   optionsToSchedule,
 } from '@goethe/core/internal'
-import { warnOfRemainingRuns } from '@goethe/core/engine'
+import { reportRemainingRuns } from '@goethe/core/engine'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
   BlockReader,
@@ -324,7 +324,7 @@ class AuthorizedLog implements ServedLog {
     const result = await this.#log.redact(topics, { ...options, onWarning })
     const mayName = (journal: string): boolean =>
       allows(this.#grants, 'read', journal) || allows(this.#grants, 'admin', journal)
-    if (hasRuns) await warnOfRemainingRuns(this.#log, options, topics, mayName)
+    if (hasRuns) await reportRemainingRuns(this.#log, options, topics, mayName)
     return result
   }
 

@@ -1,4 +1,4 @@
-/** A run cancels its children without delay. A strict run also waits for them, so it cleans up only when their work is over. */
+/** A cancelled run passes that on to its children, and waits for them. So it cleans up only when their work is over. */
 import { type Change, cancellingChildren, done, merged } from '../journal/changes.js'
 import type { Wait } from '../journal/run-state.js'
 import { type ChildEnd, endOfChild } from './child.js'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { day, fail, minute, setUp, withFinally } from '../../tests-support/set-up.js'
+import { day, fail, minute, setUp } from '../../tests-support/set-up.js'
 import type { CheckedRun, Definitions, Run } from '../index.js'
 
 const sequence =
@@ -27,24 +27,29 @@ async function checked(job: Definitions[string], release: Definitions): Promise<
   return found
 }
 
-test.each([[['a', 'b']], [['b', 'a']], [['b']]])('the steps %j need no report', async (names) => {
-  expect(await checked(sequence('a', 'b'), { job: sequence(...names) })).toEqual([])
+test('code that fits needs no report, even if it has changed what lies ahead or behind a patch', async () => {
+  async function job(run: Run): Promise<void> {
+    if (run.patched('audit')) await audit(run)
+    await sequence('a', 'b')(run)
+    await audit(run, 'later')
+  }
+  expect(await checked(sequence('a', 'b'), { job })).toEqual([])
 })
 
-test('it lists all added and renamed steps, and executes none', async () => {
+test('it names the first difference, and executes nothing', async () => {
   let calls = 0
-  const job = (run: Run): Promise<void> =>
-    run.step('new', () => ++calls).then(() => sequence('a', 'renamed', 'last')(run))
+  const job = (run: Run): Promise<unknown> =>
+    audit(run, 'a').then(() => run.step('new', () => ++calls))
   expect(await checked(sequence('a', 'b'), { job })).toEqual([
-    { id: 'job', workflow: 'job', added: ['new', 'renamed', 'last'], dropped: ['b'] },
+    { id: 'job', workflow: 'job', stop: expect.any(String), added: ['new'], dropped: ['b'] },
   ])
   expect(calls).toBe(0)
 })
 
 test.each<[string, Definitions]>([
-  ["uses 'a' twice", { job: sequence('a', 'a') }],
-  ['would return', { job: () => 'skipped' }],
-  ['passed: TypeError', { job: (run) => audit(run, 'a').then(bug) }],
+  ["begins 'a~2'", { job: sequence('a', 'a') }],
+  ['the code returns', { job: () => 'skipped' }],
+  ['throws TypeError', { job: (run) => audit(run, 'a').then(bug) }],
   ["'rest' was stored by sleep()", { job: sequence('a', 'rest') }],
   ['Error: a bug', { job: (run) => run.step('a', () => 1).then(() => fail('a bug')) }],
   ["lacks version 1 of the workflow 'job'", {}],
@@ -53,37 +58,6 @@ test.each<[string, Definitions]>([
     { stop: expect.stringContaining(text) },
   ])
 })
-
-test.each<[string, Definitions[string]]>([
-  ["uses 'a' twice", (run) => audit(run).then(() => sequence('a', 'a')(run))],
-  ['TypeError', (run) => audit(run).then(bug)],
-  ['passed: TypeError', (run) => withFinally(audit(run, 'a').then(bug), () => audit(run))],
-])('after an added step, it reports as a doubt: %s', async (text, job) => {
-  expect(await checked(sequence('a'), { job })).toMatchObject([
-    { doubt: expect.stringContaining(text) },
-  ])
-})
-
-const order =
-  (hasReview: boolean) =>
-  async (run: Run): Promise<void> => {
-    const accepted = run
-      .sleep('paid', minute)
-      .then(() => (hasReview ? run.sleep('review', 5 * day) : undefined))
-    const deadline = run.sleep('deadline', day)
-    await sequence(
-      await Promise.race([accepted.then(() => 'ship'), deadline.then(() => 'refund')]),
-    )(run)
-  }
-
-test.each([true, false])(
-  'it foretells a reversed race, if the old code has a review: %s',
-  async (had) => {
-    expect(await checked(order(had), { job: order(!had) })).toMatchObject([
-      { stop: expect.stringContaining('race') },
-    ])
-  },
-)
 
 test('it misses no run that a sweep moves meanwhile', async () => {
   const { define } = await setUp(inMemory)
@@ -114,62 +88,6 @@ test('isReplaying lets a function log each place once, through wake-ups and chec
   }
   await checked(job, { job })
   expect(lines).toEqual(['begun', 'appended', 'attempt 1', 'attempt 2', 'woken'])
-})
-
-test('a loop over an invented result ends', async () => {
-  interface Folder {
-    parent?: Folder
-  }
-  async function job(run: Run): Promise<void> {
-    let folder = await run.step('folder', (): Folder => ({}))
-    while (folder.parent) folder = folder.parent
-    await sequence()(run)
-  }
-  expect(await checked(sequence(), { job })).toEqual([
-    {
-      id: 'job',
-      workflow: 'job',
-      added: ['folder'],
-      dropped: [],
-      doubt: expect.stringContaining('gave up'),
-    },
-  ])
-})
-
-test.each<[string, (run: Run) => Promise<unknown>]>([
-  ['a guard', async (run) => (await audit(run)).startsWith('no') && fail('blocked')],
-  ['a spread', async (run) => ({ ...(await run.step('audit', () => ({ a: { b: 1 } }))) }).a.b],
-  [
-    'a list of values',
-    async (run) => Object.values(await run.step('audit', () => ({ a: 'b' })))[0]!.length,
-  ],
-  ['a search', (run) => audit(run).then((id) => ['ok'].find((one) => one === id)!.length)],
-  [
-    'a deadline',
-    (run) => Promise.race([sequence('a')(run), run.sleep('audit', day).then(() => fail('late'))]),
-  ],
-  ['a comparison', async (run) => (await audit(run)) === 'ok' || fail('blocked')],
-  [
-    'a name',
-    async (run) => {
-      for (const name of ['audit', 'other'])
-        await audit(run, `tell-${await run.step(name, () => name)}`)
-    },
-  ],
-  [
-    'a polling loop',
-    async (run) => {
-      let status = await audit(run)
-      for (let round = 0; status !== 'ok'; round++) status = await audit(run, `poll-${round}`)
-    },
-  ],
-])('it gives up and says so, if an invented result misleads %s', async (_, first) => {
-  const [found] = await checked(sequence('a'), {
-    job: (run) => first(run).then(() => sequence('a')(run)),
-  })
-  expect(found!.stop).toBeUndefined()
-  expect(found!.doubt).toContain("how or when 'audit' ends")
-  expect(found!.added.length).toBeLessThanOrEqual(100)
 })
 
 test('it visits delayed runs, and those that continue meanwhile, once each', async () => {

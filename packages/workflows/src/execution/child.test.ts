@@ -31,41 +31,6 @@ test('a stopped child stops its parent, whose retry continues all stopped childr
   expect([keys.size, await typesIn('refunds')]).toEqual([2, []])
 })
 
-test.each(['before', 'after'])(
-  'children that skip an item for their cancellation, and end %s the retry, stop their parent once',
-  async (when) => {
-    const { deploy, typesIn } = await setUp(inMemory)
-    let isDown = true
-    const { flows, worker, pass } = await deploy({
-      async ship(run) {
-        await run.sleep('pack-1', 9 * minute).catch(() => undefined)
-        await run.sleep('pack-2', minute)
-        await run.step('ship-2', () => 2)
-      },
-      async order(run) {
-        const shipments = (when === 'before' ? ['a', 'b'] : ['a']).map((name) =>
-          run.child(name, 'ship'),
-        )
-        await run.sleep('rest', minute)
-        await run.step('bill', () => isDown && fail('Down'), { maxAttempts: 1 })
-        await Promise.all(shipments)
-        await run.append('report', 'out', { type: 'Shipped' })
-      },
-    })
-    await flows.start('order', 'r')
-    await pass(minute)
-    if (when === 'before') await pass(minute)
-    isDown = false
-    await flows.retry('r')
-    await pass(minute)
-    await expect(flows.result('r')).rejects.toThrow('has caught its cancellation and gone on')
-    expect(await typesIn('out')).toEqual([])
-    await flows.retry('r')
-    await worker.idle()
-    expect(await typesIn('out')).toEqual(['Shipped'])
-  },
-)
-
 const shielded = { shielded: true }
 const ship: Program = ({ run, act }) => run.sleep('pack', day).then(() => act('ship'))
 const refund: Program = ({ act }) => act('refund', { ...shielded, maxAttempts: 2 })
@@ -81,7 +46,7 @@ function withOwnError(work: Program): Program {
 }
 
 /** The parent fails after its child has charged. Then all services work again. */
-async function failedParent(part: Program, broken: string[], strict = true): Promise<Story> {
+async function failedParent(part: Program, broken: string[]): Promise<Story> {
   let isDown = true
   const story = await Story.begin({
     job: ({ run }) =>
@@ -93,7 +58,6 @@ async function failedParent(part: Program, broken: string[], strict = true): Pro
       ]),
     part: (the) => the.act('charge').then(() => part(the)),
     broken,
-    strict,
   })
   await story.pass(1)
   isDown = false
@@ -101,63 +65,97 @@ async function failedParent(part: Program, broken: string[], strict = true): Pro
   return story
 }
 
-for (const strict of [true, false]) {
-  test.each<[string, string[], Program]>([
-    ['throws its own error', [], withOwnError(saga(ship, refund))],
-    ['is about to throw its own error', ['refund'], withOwnError(saga(ship, refund))],
-    [
-      'collects its errors',
-      [],
-      (the) => Promise.any([saga(ship, refund)(the), the.run.sleep('rest', day)]),
-    ],
-    ['had a failed step before', ['ship', 'refund'], saga(({ act }) => act('ship'), refund)],
-    ['had thrown before', ['refund'], saga(async () => fail('A bug'), refund)],
-  ])(
-    `with strict: ${strict}, no plain retry continues a cancelled child that refunds and %s`,
-    async (_, broken, part) => {
-      const story = await failedParent(part, broken, strict)
-      for (let retries = 0; retries < 2; retries++) {
-        expect((await story.flows.describe('r')).afterFailure).toEqual([
-          { run: 'r/c', name: 'refund' },
-        ])
-        await story.retry()
-        await story.pass(minute, day)
-        await expect(story.flows.result('r')).rejects.toThrow(
-          /'r\/c' .* undone its work in 'refund'/u,
-        )
-      }
-      await story.flows.retry('r/c')
-      await story.pass()
-      await story.retry()
-      expect(await story.summary()).toBe('stopped: charge refund')
-    },
-  )
+test.each<[string, string[], Program]>([
+  ['throws the cancellation again', [], saga(ship, refund)],
+  ['returns', [], (the) => saga(ship, refund)(the).catch(String)],
+  ['throws its own error', [], withOwnError(saga(ship, refund))],
+  ['is about to throw its own error', ['refund'], withOwnError(saga(ship, refund))],
+  [
+    'collects its errors',
+    [],
+    (the) => Promise.any([saga(ship, refund)(the), the.run.sleep('rest', day)]),
+  ],
+  ['had a failed step before', ['ship', 'refund'], saga(({ act }) => act('ship'), refund)],
+])('no plain retry continues a cancelled child that refunds and %s', async (_, broken, part) => {
+  const story = await failedParent(part, broken)
+  for (let retries = 0; retries < 2; retries++) {
+    expect((await story.flows.describe('r')).afterFailure).toEqual([{ run: 'r/c', name: 'refund' }])
+    await story.retry()
+    await story.pass(minute, day)
+    await expect(story.flows.result('r')).rejects.toThrow(/'r\/c' .* undone/u)
+  }
+  expect(await story.summary()).toBe('stopped: charge refund')
+})
 
-  test.each<[string, string[], Program]>([
-    ['has only audited', [], withOwnError(saga(ship, audit))],
-    [
-      'has audited and failed to refund',
-      ['refund'],
-      saga(ship, (the) => audit(the).then(() => the.act('refund', shielded))),
-    ],
-  ])(
-    `with strict: ${strict}, force after the stop continues a child that %s`,
-    async (_, broken, part) => {
-      const story = await failedParent(part, broken, strict)
-      await story.retry(true)
-      expect(await story.summary()).toBe('stopped: charge audit')
-      await story.retry(true)
-      await story.pass(day)
-      expect(await story.summary()).toBe('completed: charge audit ship')
-    },
-  )
-}
+test.each<[string, string, string[], Program]>([
+  ['has audited in a finally', ' ship', [], (the) => withFinally(ship(the), () => audit(the))],
+  ['has audited, and thrown its own error', ' ship', [], withOwnError(saga(ship, audit))],
+  ['has audited, and returned', '', [], (the) => ship(the).catch(() => audit(the))],
+  [
+    'has audited and failed to refund',
+    ' ship',
+    ['refund'],
+    saga(ship, (the) => audit(the).then(() => the.act('refund', shielded))),
+  ],
+])('only force after the stop continues a child that %s', async (_, rest, broken, part) => {
+  const story = await failedParent(part, broken)
+  await story.retry(true)
+  expect(await story.summary()).toBe('stopped: charge audit')
+  await story.retry(true)
+  await story.pass(day)
+  expect(await story.summary()).toBe(`completed: charge audit${rest}`)
+})
+
+test('a parent stops at a failed child that has refunded', async () => {
+  const story = await Story.begin({
+    job: ({ run }) => run.child('c', 'part'),
+    part: saga(({ act }) => act('ship'), refund),
+    broken: ['ship'],
+  })
+  story.broken.clear()
+  await story.retry()
+  expect(await story.summary()).toBe('stopped: refund')
+})
+
+test('a sweep keeps the children and grandchildren that a retry could continue, and no longer', async () => {
+  const story = await Story.begin({
+    job: ({ run }) => withFinally(run.child('c', 'part'), () => run.sleep('rest', day)),
+    part: ({ run, act }) =>
+      run.id === 'r/c' ? run.child('d', 'part') : act('credit').then(() => act('tell')),
+    broken: ['tell'],
+  })
+  await story.pass(day)
+  await story.flows.sweep({ keepMs: minute })
+  story.broken.clear()
+  await story.retry()
+  expect(await story.summary()).toBe('completed: credit tell')
+  await story.flows.sweep({ keepMs: 0 })
+  expect((await story.flows.list()).runs).toEqual([])
+})
+
+test('a retry does not start a child again whose events are gone', async () => {
+  const story = await failedParent(ship, [])
+  await story.log.redact('workflows', {
+    match: { tags: ['run:r/c'] },
+    reason: 'test',
+    keepTags: [],
+  })
+  await story.retry(true)
+  await expect(story.flows.result('r')).rejects.toThrow("'r/c' was erased or removed")
+  expect(await story.summary()).toBe('stopped: charge')
+})
 
 test.each<[string, string, Program]>([
   [
     'has appended in its catch',
     'stopped: charge',
     withOwnError(saga(ship, ({ run }) => run.append('undo', 'refunds', 'due'))),
+  ],
+  ['has only returned', 'completed: charge ship', (the) => Promise.allSettled([ship(the)])],
+  [
+    'has stopped at a plain refund',
+    'completed: charge ship',
+    saga(ship, ({ act }) => act('refund')),
   ],
   ['has done nothing in its catch', 'completed: charge ship', withOwnError(ship)],
   [

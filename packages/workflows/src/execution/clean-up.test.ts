@@ -29,38 +29,21 @@ const shapes: [string, string, Program][] = [
     'failed',
     (the) => Promise.all([rest(the), book(the)]).catch(() => fail('No trip')),
   ],
-  [
-    'a branch with further work',
-    'cancelled',
-    (the) => Promise.all([rest(the), withFinally(book(the), () => the.act('ship'))]),
-  ],
-  [
-    'a step that a release adds meanwhile',
-    'cancelled',
-    async (the) => {
-      if (the.release > 0) (await the.run.step('tax', () => ({ rate: 19 }))).rate.toFixed(0)
-      await Promise.all([rest(the), book(the)])
-    },
-  ],
 ]
 
-for (const strict of [true, false])
-  test.each(shapes)(
-    `with strict: ${strict}, a cancelled run finishes its clean-up despite %s`,
-    async (_, end, job) => {
-      const story = await Story.begin({ job, strict, broken: ['refund'] })
-      await story.cancel()
-      expect(await story.flows.describe('r')).toMatchObject({
-        isCancelling: true,
-        waits: [{ name: 'refund' }],
-      })
-      for await (const verdict of story.flows.check()) expect.unreachable(verdict.stop)
-      await story.release(1)
-      story.broken.clear()
-      await story.pass(minute)
-      expect(await story.summary()).toBe(`${end}: refund tell`)
-    },
-  )
+test.each(shapes)('a cancelled run finishes its clean-up despite %s', async (_, end, job) => {
+  const story = await Story.begin({ job, broken: ['refund'] })
+  await story.cancel()
+  expect(await story.flows.describe('r')).toMatchObject({
+    isCancelling: true,
+    waits: [{ name: 'refund' }],
+  })
+  for await (const verdict of story.flows.check()) expect.unreachable(verdict.stop)
+  await story.release(1)
+  story.broken.clear()
+  await story.pass(minute)
+  expect(await story.summary()).toBe(`${end}: refund tell`)
+})
 
 const failing: Program = (the) =>
   Promise.all([
@@ -69,15 +52,15 @@ const failing: Program = (the) =>
     the.run.sleep('pause', 1).then(() => the.act('mail')),
   ])
 
-test('after an error, only shielded steps go on, and each retry repeats the error that the function threw', async () => {
+test('after an error, only shielded steps go on, and each forced retry repeats the error that the function threw', async () => {
   const story = await Story.begin({ job: failing, broken: ['flight', 'hotel', 'refund'] })
   await story.pass(1)
   story.broken.clear()
   await story.pass(minute)
   expect(await story.summary()).toBe('failed: refund tell')
   expect((await story.flows.describe('r')).afterFailure).toContainEqual({ run: 'r', name: 'tell' })
-  await story.retry()
-  await story.retry()
+  await story.retry(true)
+  await story.retry(true)
   expect(await story.summary()).toBe('completed: refund tell hotel flight mail')
 })
 
@@ -97,11 +80,34 @@ test('a function that catches an error and returns ends at once, and warns of th
   expect(warnings).toEqual([expect.stringContaining("shielded step 'refund'")])
 })
 
-test('a run that is not strict warns if the end of its function cuts off an unshielded clean-up', async () => {
-  const warnings = warningsWith('GOETHE_WORK_AFTER_CANCEL')
-  const job: Program = (the) => Promise.race([rest(the), rest(the).catch(() => the.act('refund'))])
-  await (await Story.begin({ job, strict: false })).cancel()
-  expect(warnings).toEqual([expect.stringContaining("did not begin 'refund'")])
+test('a cancelled queue stops before its next step, and ends after a second request', async () => {
+  const story = await Story.begin({
+    async job(the) {
+      const first = rest(the)
+      await Promise.allSettled([first])
+      for (const name of ['a', 'b']) await Promise.allSettled([the.act(name)])
+      await the.act('report', shielded)
+      await first
+    },
+  })
+  await story.cancel()
+  expect(await story.summary()).toBe('stopped: ')
+  await story.cancel()
+  expect(await story.summary()).toBe('cancelled: report')
+})
+
+test('a run with an undo refuses further work without a stop, and its timeline shows that', async () => {
+  const story = await Story.begin({
+    job: (the) =>
+      withFinally(
+        the.run.step('charge', () => 1, { undo: 'part' }).then(() => rest(the)),
+        () => the.act('ship'),
+      ),
+    part: ({ act }) => act('refund'),
+  })
+  await story.cancel()
+  expect(await story.summary()).toBe('cancelled: refund')
+  expect(JSON.stringify(await story.flows.describe('r'))).toContain("'ship' did not begin")
 })
 
 test('a function may ignore the error of a clean-up that it awaits', async () => {
@@ -120,21 +126,19 @@ const within: Program = (the) =>
   )
 const before: Program = (the) => the.run.child('pay', 'part').then(() => book(the))
 
-test.each<[string, Program, Program, boolean, number, string]>([
-  ['waits for its child', within, charge, true, 1, 'charge refund tell'],
-  ['gets the result of a child that has completed', before, charge, true, 1, 'charge refund tell'],
+test.each<[string, Program, Program, number, string]>([
+  ['waits for its child', within, charge, 1, 'charge refund tell'],
+  ['gets the result of a child that has completed', before, charge, 1, 'charge refund tell'],
   [
     'gets none from a child that has cleaned up',
     before,
     (the) => charge(the).then(() => book(the).catch(String)),
-    true,
     1,
     'charge refund tell',
   ],
-  ['waits no longer after a second request', within, charge, true, 2, 'refund tell charge'],
-  ['does not wait unless it is strict', within, charge, false, 1, 'refund tell charge'],
-])('a cancelled parent %s', async (_, job, part, strict, requests, effects) => {
-  const story = await Story.begin({ job, part, strict, broken: ['charge'] })
+  ['waits no longer after a second request', within, charge, 2, 'refund tell charge'],
+])('a cancelled parent %s', async (_, job, part, requests, effects) => {
+  const story = await Story.begin({ job, part, broken: ['charge'] })
   for (let left = requests; left > 0; left--) await story.cancel()
   story.broken.clear()
   await story.pass(minute)
@@ -184,59 +188,29 @@ test.each<[string, string[] | undefined, Program]>([
   expect([state, afterFailure?.map(({ name }) => name)]).toEqual(['failed', names])
 })
 
-for (const strict of [true, false]) {
-  test.each(['failed', 'cancelled'])(
-    `with strict: ${strict}, a shielded step does not let the child of a %s run work on`,
-    async (end) => {
-      const story = await Story.begin({
-        job: (the) =>
-          Promise.all([
-            charge(the),
-            the.run.child('c', 'part'),
-            afterPause(the, () => fail('A bug')),
-          ]),
-        part: (the) =>
-          book(
-            the,
-            the.run.sleep('pack', 10).then(() => the.act('ship')),
-          ),
-        strict,
-        broken: ['charge'],
-      })
-      if (end === 'cancelled') await story.cancel()
-      story.broken.clear()
-      await story.pass(1, 10, minute)
-      expect(await story.summary()).toBe(`${end}: refund tell charge`)
-    },
-  )
-
-  test.each<[string, Program]>([
-    ['failed', book],
-    ['stopped', (the) => Promise.all([rest(the), book(the)])],
-  ])(
-    `with strict: ${strict}, a child that has %s after its refund starts anew once it has finished its clean-up`,
-    async (_, booking) => {
-      const story = await Story.begin({
-        job: (the) =>
-          Promise.all([the.run.child('c', 'part'), afterPause(the, () => the.act('car'))]),
-        part: (the) => charge(the).then(() => booking(the)),
-        strict,
-        broken: ['car', 'tell'],
-      })
-      await story.pass(1, minute, minute)
-      story.broken.clear()
-      await story.retry()
-      await expect(story.flows.result('r')).rejects.toThrow('retry that child by its own id')
-      await story.flows.retry('r/c')
-      await story.pass()
-      await story.retry()
-      await story.pass(9 * day)
-      expect((await story.summary()).replaceAll(' car', '')).toBe(
-        'completed: charge refund tell charge',
-      )
-    },
-  )
-}
+test.each(['failed', 'cancelled'])(
+  'a shielded step does not let the child of a %s run work on',
+  async (end) => {
+    const story = await Story.begin({
+      job: (the) =>
+        Promise.all([
+          charge(the),
+          the.run.child('c', 'part'),
+          afterPause(the, () => fail('A bug')),
+        ]),
+      part: (the) =>
+        book(
+          the,
+          the.run.sleep('pack', 10).then(() => the.act('ship')),
+        ),
+      broken: ['charge'],
+    })
+    if (end === 'cancelled') await story.cancel()
+    story.broken.clear()
+    await story.pass(1, 10, minute)
+    expect(await story.summary()).toBe(`${end}: refund tell charge`)
+  },
+)
 
 test.each<[string, Program]>([
   ['was cancelled', (the) => the.act('pay').then(() => the.run.sleep('pack', day))],
@@ -270,38 +244,6 @@ test('after an error, a branch that has got none finishes all its shielded steps
   story.broken.clear()
   await story.pass(minute)
   expect(await story.summary()).toBe('failed: charge pay')
-  await story.retry()
+  await story.retry(true)
   expect(await story.summary()).toBe('completed: charge pay check')
-})
-
-const withRemovedPause: Program = async (the) => {
-  const other = rest(the)
-  if (the.release === 0) await the.run.sleep('pause', day)
-  await other
-}
-
-test.each([
-  ['before', day, 'cancelled: '],
-  ['after', 0, 'stopped: '],
-])('a removed wait is over %s the cancellation', async (_, ms, summary) => {
-  const story = await Story.begin({ job: withRemovedPause })
-  await story.release(1)
-  await story.pass(ms)
-  await story.cancel()
-  await story.pass(day)
-  for (const _retry of [1, 2]) await story.retry()
-  expect(await story.summary()).toBe(summary)
-})
-
-test('a child that starts anew names the work that it will repeat', async () => {
-  const warnings = warningsWith('GOETHE_RETRY_UNCHECKED')
-  const story = await Story.begin({
-    job: (the) => Promise.all([the.run.child('c', 'part'), afterPause(the, () => the.act('car'))]),
-    part: (the) => charge(the).then(() => book(the)),
-    broken: ['car'],
-  })
-  await story.pass(1)
-  story.broken.clear()
-  await story.retry()
-  expect(warnings).toEqual([expect.stringContaining("repeat 'charge' with new keys")])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { awaitPayment, minute, paid, setUp, warningsWith } from '../../tests-support/set-up.js'
+import { awaitPayment, minute, paid, setUp } from '../../tests-support/set-up.js'
 import type { Run, WaitOptions } from '../index.js'
 
 test.each<[WaitOptions['after'], number[]]>([
@@ -12,7 +12,7 @@ test.each<[WaitOptions['after'], number[]]>([
   const next = async (run: Run): Promise<unknown> =>
     (await run.waitFor('paid', { tags: ['order:1'] }, { after })).data
   const { flows, worker } = await deploy({
-    collect: async (run) => [...(await Promise.all([next(run), next(run)])), await next(run)],
+    collect: async (run) => [await next(run), await next(run), await next(run)],
   })
   await log.append('payments', paid(1, 1))
   await flows.start('collect', 'r')
@@ -24,7 +24,6 @@ test.each<[WaitOptions['after'], number[]]>([
 })
 
 test('a wait that has lost a race leaves its event to the next one', async () => {
-  const warnings = warningsWith('GOETHE_EQUAL_WAITS')
   const { log, deploy } = await setUp(inMemory)
   const { flows, pass } = await deploy({
     async remind(run) {
@@ -37,7 +36,6 @@ test('a wait that has lost a race leaves its event to the next one', async () =>
   await log.append('payments', paid(1, 'cash'))
   await pass(minute)
   expect(await flows.describe('r')).toMatchObject({ state: 'completed' })
-  expect(warnings).toEqual([])
 })
 
 test('a wait that has lost a race to a step leaves its event to the next one', async () => {
@@ -64,13 +62,6 @@ const rounds: Record<string, (run: Run, payment: Promise<unknown>) => Promise<un
     if (!(await Promise.race([payment, run.sleep('limit', minute)])))
       await run.sleep('rest', minute)
     return payment
-  },
-  'in a callback': async (run, payment) => {
-    let amount: unknown
-    void payment.then((value) => (amount = value))
-    await run.sleep('limit', minute)
-    await run.sleep('rest', minute)
-    return amount
   },
 }
 

@@ -34,7 +34,7 @@ function runObject(
   { id, version }: Pick<Run, 'id' | 'version'>,
   log: BasicLogApi,
   settings: Settings,
-  { open, continueWith, isReplaying }: Control<Operation>,
+  { open, continueWith, isReplaying, patched }: Control<Operation>,
 ): Run {
   const { catalog } = settings
   const checked = (surplus: unknown[], create: () => Operation): (() => Operation) =>
@@ -47,6 +47,7 @@ function runObject(
     get isReplaying() {
       return isReplaying()
     },
+    patched,
     step: (name: string, work: (step: Step) => unknown, options?: StepOptions, ...surplus: []) =>
       open(
         name,

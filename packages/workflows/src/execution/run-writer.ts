@@ -4,11 +4,11 @@ import { Serial } from '@goethe/core/internal'
 import type { Change } from '../journal/changes.js'
 import { type Journal, type View, viewOf } from '../journal/journal.js'
 import type { Reaction } from '../journal/reactions.js'
-import type { RunState } from '../journal/run-state.js'
+import { type RunState, isRecord } from '../journal/run-state.js'
 import {
   type Entry,
   entryOfDraft,
-  recordTypes,
+  quietType,
   runIdOf,
   withReactions,
 } from '../journal/stored-form.js'
@@ -16,7 +16,7 @@ import {
 /** Somebody else has written a record of the run. The execution must begin again, from the journal. */
 export class Superseded extends Error {}
 
-const recordsWithReactions = new Set(['Waiting', 'Retrying', 'Done', 'Failed'])
+const recordsWithReactions = new Set(['Waiting', 'Retrying', 'Done', 'Failed', quietType('Woken')])
 
 export class RunWriter {
   readonly journal: Journal
@@ -102,8 +102,7 @@ export class RunWriter {
 
   /** Returns false if the entries are more than wake-ups for the run as this writer knows it. */
   #addWakeUps(newEntries: readonly Entry[]): boolean {
-    if (newEntries.some(({ type }) => type === 'Started' || recordTypes.includes(type)))
-      return false
+    if (newEntries.some(isRecord)) return false
     for (const entry of newEntries) this.state.apply(entry)
     this.view = { ...this.view, fence: this.state.lastPosition }
     this.reloads++

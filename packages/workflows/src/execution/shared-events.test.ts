@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { awaitPayment, minute, paid, setUp, warningsWith } from '../../tests-support/set-up.js'
+import { awaitPayment, minute, paid, setUp } from '../../tests-support/set-up.js'
 import type { Run } from '../index.js'
 
 async function book(run: Run, name: string): Promise<void> {
@@ -11,10 +11,9 @@ async function book(run: Run, name: string): Promise<void> {
 }
 
 test.each([
-  [['a', 'a'], ['GOETHE_WAIT_SHARED']],
-  [['a', 'b'], []],
-])('parallel loops with the waits %j give the warnings %j', async (names, expected) => {
-  const warnings = warningsWith('GOETHE_WAIT_SHARED')
+  [['a', 'a'], 'failed'],
+  [['a', 'b'], 'completed'],
+])('parallel loops with the waits %j end as %s', async (names, state) => {
   const { log, deploy } = await setUp(inMemory)
   const { flows, worker } = await deploy({
     branches: (run) => Promise.all(names.map((name) => book(run, name))),
@@ -24,23 +23,23 @@ test.each([
     await worker.idle()
     await log.append('payments', paid(1, amount))
   }
-  await flows.result('r')
-  expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)))
+  await worker.idle()
+  expect(await flows.describe('r')).toMatchObject({ state })
 })
 
 test.each([
-  { format: 1, pauses: false, shipped: 2, waits: [] },
-  { format: 1, pauses: true, shipped: 2, waits: [] },
-  { format: 2, pauses: false, shipped: 1, waits: [{ name: 'paid~2', skip: 1 }] },
-  { format: 2, pauses: true, shipped: 1, waits: [{ after: expect.stringMatching(/^\d+$/u) }] },
+  { format: 1, pauseMs: 0, paidMs: 0, shipped: 2 },
+  { format: 1, pauseMs: minute, paidMs: 0, shipped: 2 },
+  { format: 2, pauseMs: 0, paidMs: 0, shipped: 0 },
+  { format: 2, pauseMs: minute, paidMs: 0, shipped: 1 },
+  { format: 2, pauseMs: minute, paidMs: minute, shipped: 0 },
 ])(
-  'equal waits share an event, or warn: format $format, pauses $pauses',
-  async ({ format, pauses, shipped, waits }) => {
-    const warnings = warningsWith('GOETHE_EQUAL_WAITS')
+  'equal waits share an event in format 1, and else stop the run: %j',
+  async ({ format, pauseMs, paidMs, shipped }) => {
     const { log, deploy } = await setUp(inMemory)
     let parcels = 0
     async function deliver(run: Run, item: number): Promise<void> {
-      if (pauses && item === 2) await run.sleep('pack', minute)
+      if (pauseMs > 0 && item === 2) await run.sleep('pack', pauseMs)
       await awaitPayment(run, 1)
       await run.step(`ship-${item}`, () => ++parcels)
     }
@@ -49,15 +48,18 @@ test.each([
     })
     const data = { format, workflow: 'order', version: 1, tags: [] }
     await log.append('workflows', { type: 'Started', tags: ['run:r'], data })
+    await pass(paidMs)
     await log.append('payments', paid(1))
     await pass(minute)
-    expect([parcels, warnings.length]).toEqual([shipped, waits.length])
-    expect(await flows.describe('r')).toMatchObject({ waits })
+    const { error } = await flows.describe('r')
+    expect([parcels, error?.['reason']]).toEqual([
+      shipped,
+      format === 1 ? undefined : 'sharedEvent',
+    ])
   },
 )
 
-test('equal waits warn if they end their branches', async () => {
-  const warnings = warningsWith('GOETHE_EQUAL_WAITS')
+test('equal waits stop the run if they end their branches', async () => {
   const { log, deploy } = await setUp(inMemory)
   const { flows, pass } = await deploy({
     order: (run) =>
@@ -68,11 +70,10 @@ test('equal waits warn if they end their branches', async () => {
   await log.append('payments', paid(1))
   await flows.start('order', 'r')
   for (const ms of [minute, minute]) await pass(ms)
-  expect([(await flows.describe('r')).state, warnings.length]).toEqual(['waiting', 1])
+  await expect(flows.result('r')).rejects.toThrow('Parallel branches')
 })
 
-test('a loop whose wait is part of a Promise.all gets no warning', async () => {
-  const warnings = warningsWith('GOETHE_EQUAL_WAITS')
+test('a loop whose wait is part of a Promise.all goes on', async () => {
   const { log, deploy } = await setUp(inMemory)
   const { flows, pass } = await deploy({
     async collect(run) {
@@ -85,38 +86,33 @@ test('a loop whose wait is part of a Promise.all gets no warning', async () => {
   await log.append('payments', [paid(1), paid(1)])
   await flows.start('collect', 'r')
   for (const ms of [minute, minute]) await pass(ms)
-  expect([(await flows.describe('r')).state, warnings]).toEqual(['completed', []])
+  expect(await flows.describe('r')).toMatchObject({ state: 'completed' })
 })
 
 test.each([
-  [undefined, 'completed', 1],
-  [0n, 'completed', 0],
-  ['start', 'waiting', 0],
-] as const)(
-  'with after: %s, a run that reuses an id is %s, with %i warnings',
-  async (after, state, count) => {
-    const warnings = warningsWith('GOETHE_EVENT_BEFORE_REUSE')
-    const { log, deploy } = await setUp(inMemory)
-    const { flows, worker } = await deploy({
-      order: (run) => run.waitFor('paid', { tags: ['order:1'] }, { after }),
-    })
-    await flows.start('order', 'r', 1, { reuse: 'ended' })
-    await log.append('payments', paid(1))
-    await flows.result('r')
-    await flows.start('order', 'r', 2, { reuse: 'ended' })
-    await worker.idle()
-    expect([(await flows.describe('r')).state, warnings.length]).toEqual([state, count])
-  },
-)
+  [undefined, 'waiting'],
+  [0n, 'completed'],
+  ['start', 'waiting'],
+] as const)('with after: %s, a run that reuses an id is %s', async (after, state) => {
+  const { log, deploy } = await setUp(inMemory)
+  const { flows, worker } = await deploy({
+    order: (run) => run.waitFor('paid', { tags: ['order:1'] }, { after }),
+  })
+  await flows.start('order', 'r', 1, { reuse: 'ended' })
+  await log.append('payments', paid(1))
+  await flows.result('r')
+  await flows.start('order', 'r', 2, { reuse: 'ended' })
+  await worker.idle()
+  expect(await flows.describe('r')).toMatchObject({ state })
+})
 
 test.each([
-  { names: ['ok-1', 'ok-2'], passesAfter: false, payments: 2, count: 1 },
-  { names: ['ok-1', 'ok-2'], passesAfter: true, payments: 1, count: 0 },
-  { names: ['ok', 'ok'], passesAfter: false, payments: 1, count: 0 },
+  { names: ['ok-1', 'ok-2'], passesAfter: false, state: 'failed' },
+  { names: ['ok-1', 'ok-2'], passesAfter: true, state: 'waiting' },
+  { names: ['ok', 'ok'], passesAfter: false, state: 'waiting' },
 ])(
-  'a worker warns only if one event ends two waits in a row: %j',
-  async ({ names, passesAfter, payments, count }) => {
-    const warnings = warningsWith('GOETHE_WAIT_SHARED')
+  'one event ends only the first of two waits in a row: %j',
+  async ({ names, passesAfter, state }) => {
     const { log, deploy } = await setUp(inMemory)
     let calls = 0
     async function agent(run: Run): Promise<void> {
@@ -126,10 +122,23 @@ test.each([
         await run.step(`pay-${turn}`, () => ++calls)
       }
     }
-    const { flows, worker } = await deploy({ agent }, { strict: true })
+    const { flows, worker } = await deploy({ agent })
     await log.append('payments', paid(1))
     await flows.start('agent', 'r')
     await worker.idle()
-    expect([calls, warnings.length]).toEqual([payments, count])
+    expect([calls, (await flows.describe('r')).state]).toEqual([1, state])
   },
 )
+
+test('a wait with a new name may follow one that has timed out', async () => {
+  const { log, deploy } = await setUp(inMemory)
+  const { flows, pass } = await deploy({
+    remind: async (run) =>
+      (await run.waitFor('early', { tags: ['order:1'] }, { timeoutMs: minute })) ??
+      (await run.waitFor('late', { tags: ['order:1'] })).data,
+  })
+  await flows.start('remind', 'r')
+  await pass(minute)
+  await log.append('payments', paid(1, 'cash'))
+  expect(await flows.result('r')).toBe('cash')
+})

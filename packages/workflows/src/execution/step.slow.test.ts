@@ -24,7 +24,7 @@ test('a function chooses the delay from the original error, or leaves it to the 
   })
   await flows.start('job', 'r')
   await pass(minute)
-  const delays = (await flows.historyOf('r')).flatMap(({ time, until }) =>
+  const delays = (await flows.describe('r')).timeline.flatMap(({ time, until }) =>
     until ? +until - +time : [],
   )
   expect(delays).toEqual([minute, 2000])
@@ -37,7 +37,7 @@ test('each delay of a step is twice the one before, up to the longest', async ()
   ).deploy({ job: (run) => run.step('call', () => Promise.reject(new Error('busy')), options) })
   await flows.start('job', 'r')
   for (const minutes of [1, 2, 4, 8]) await pass(minutes * minute)
-  const delays = (await flows.historyOf('r')).flatMap(({ time, until }) =>
+  const delays = (await flows.describe('r')).timeline.flatMap(({ time, until }) =>
     until ? (+until - +time) / minute : [],
   )
   expect(delays).toEqual([1, 2, 4, 8, 10])

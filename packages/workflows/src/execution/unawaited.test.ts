@@ -37,18 +37,11 @@ const bookUntil =
   }
 
 test.each<[string, string[], Workflow]>([
-  ['a step that never runs', ['never ran'], (run) => void mail(run)],
   ['a step that fails unseen', ["'mail' had failed"], thenRest(mail)],
   ['a helper that fails unseen', ["'mail' had failed"], thenRest(helper)],
   ['a loop that skips an earlier event', ['has skipped'], bookUntil(3)],
   ['a loop that skips a later event', [], bookUntil(2)],
   ['a branch with a catch', [], thenRest((run) => helper(run).catch(() => undefined))],
-  [
-    'a step that never runs after Promise.all',
-    ['never ran'],
-    (run) =>
-      Promise.all([run.step('a', () => 1), run.step('b', () => 2)]).then(() => void mail(run)),
-  ],
   [
     'a race against finished work',
     [],
@@ -110,4 +103,17 @@ test.each<[string, string[], Workflow]>([
   await pass(minute)
   await flows.result('r')
   expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)))
+})
+
+test.each<[string, Workflow]>([
+  ['a step', (run) => void mail(run)],
+  ['the steps of forEach', (run) => [1, 2].forEach((item) => void ship(run, item))],
+  [
+    'a step after Promise.all',
+    (run) =>
+      Promise.all([run.step('a', () => 1), run.step('b', () => 2)]).then(() => void mail(run)),
+  ],
+])('a return that would leave %s unexecuted stops the run', async (_, welcome) => {
+  const { flows } = await (await setUp(inMemory)).deploy({ welcome })
+  await expect(flows.run('welcome', 'r')).rejects.toThrow('which therefore never ran')
 })

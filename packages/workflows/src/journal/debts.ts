@@ -45,11 +45,6 @@ export function childrenOf({ entries }: RunState): Map<string, string> {
   return children
 }
 
-/** Unlike `childrenOf`, it includes the children that others have replaced. */
-export function allChildIdsOf({ entries }: RunState): string[] {
-  return entries.flatMap(({ type, data }) => (type === 'Waiting' ? (data?.child ?? []) : []))
-}
-
 /** True if the run has failed or was cancelled after its undos. Nothing can continue it. */
 export function hasEndedUndone({ end }: RunState): boolean {
   return end?.type !== 'Completed' && end?.data?.isUndone === true

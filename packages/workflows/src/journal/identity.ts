@@ -22,15 +22,6 @@ export function childIdOf(run: RunState, name: string, count: number): string {
   return `${idWithGeneration(run)}/${name}${count === 1 ? '' : `~${count}`}`
 }
 
-/** An application's own ids and names may contain '/' and '@' too, so some of these ids may belong to no run. */
-export function possibleAncestorsOf(id: string): string[] {
-  return Array.from(id.matchAll(/(?<=.)[/@]/gu), ({ index }) => id.slice(0, index))
-}
-
-export function isAtOrBelow(id: string, other: string): boolean {
-  return id === other || id.startsWith(`${other}/`) || id.startsWith(`${other}@`)
-}
-
 /** An undo must start whatever the length of its id, so a checksum replaces one that is too long. */
 export function undoIdOf(run: RunState, name: string, count: number): string {
   const id = childIdOf(run, `${name}~undo`, count)

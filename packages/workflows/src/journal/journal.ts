@@ -124,18 +124,12 @@ export class Journal {
     change: Change,
     others: readonly AppendEntry[] = [],
   ): Promise<bigint | undefined> {
-    const { copies = [], events, schedule = [], unschedule } = change
+    const { events, schedule = [], unschedule } = change
     const unless = { match: wakeUpsAndRecordsOf(id), after: view.fence }
     const payloads = events.map((event) => (runIdOf(event) === id ? withUse(event, use) : event))
-    const own = {
-      topic: this.topic,
-      payloads: [...copies, ...payloads],
-      unless,
-      schedule,
-      unschedule,
-    }
+    const timers = schedule.map((timer) => ({ ...timer, event: withUse(timer.event, use) }))
+    const own = { topic: this.topic, payloads, unless, schedule: timers, unschedule }
     const hasEffects =
-      copies.length > 0 ||
       others.length > 0 ||
       schedule.length > 0 ||
       events.some(
@@ -143,7 +137,7 @@ export class Journal {
       )
     const guards = hasEffects ? [this.#unlessSwept(view.loadedAfter)] : []
     const receipts = await unlessConflict(this.log.appendAll([own, ...guards, ...others]))
-    return receipts && receipts[0]!.firstId + BigInt(copies.length)
+    return receipts?.[0]!.firstId
   }
 
   /** The last sweep that has begun: the id of its event, and the id before which it removes finished runs. */

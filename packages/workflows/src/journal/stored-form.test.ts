@@ -35,7 +35,7 @@ const orderFor = (price: number) => async (run: Run, order: number) => [
   await awaitPayment(run, order),
 ]
 
-test('a run is stored in version 2', async () => {
+test('a run is stored in version 4', async () => {
   const { log, deploy } = await setUp(inMemory)
   const { flows, worker } = await deploy({ order: orderFor(12) })
   await flows.start('order', 'r', 7, { tags: ['customer:4'] })
@@ -47,17 +47,27 @@ test('a run is stored in version 2', async () => {
     data: type === 'Done' ? { ...(data as object), durationMs: 3 } : data,
   }))
   const [start, price, wait] = version1 as (NewEvent & { data: object })[]
-  const reactions = [
-    { to: '', began: ['price'] },
-    { to: 'price', began: ['paid'] },
-  ]
+  const use = expect.stringMatching(/^use:/u)
   expect(stored).toEqual([
-    { ...start, data: { ...start!.data, format: 2, uid: expect.any(String) } },
-    { ...price, data: { ...price!.data, reactions } },
-    { ...wait, tags: ['run:r', 'awaits:Paid', 'wait:order:7'] },
+    {
+      type: 'Started',
+      tags: [...start!.tags!, use],
+      data: { ...start!.data, format: 4, baseFormat: 2, uid: expect.any(String) },
+    },
+    {
+      type: 'QuietWoken',
+      tags: ['run:r', use],
+      data: { name: '', isDue: false, reactions: [{ to: '', began: ['price'], isFixed: true }] },
+    },
+    {
+      type: 'Done',
+      tags: ['run:r', use],
+      data: { ...price!.data, reactions: [{ to: 'price', began: ['paid'] }] },
+    },
+    { ...wait, tags: ['run:r', 'awaits:Paid', 'wait:order:7', use] },
   ])
   expect(await log.scheduled('workflows', { key: 'r#paid' })).toMatchObject([
-    { type: 'Woken', tags: ['run:r'], data: { name: 'paid', isDue: true } },
+    { type: 'Woken', tags: ['run:r', use], data: { name: 'paid', isDue: true } },
   ])
 })
 
@@ -70,17 +80,15 @@ test('a run of version 1 goes on', async () => {
   expect(await flows.result('r')).toEqual([12, 'cash'])
 })
 
-test('a run of version 1 and its children keep their keys, and get plain JSON', async () => {
+test('a run of version 1 and its children keep their keys', async () => {
   const { log, deploy } = await setUp(inMemory)
   await log.append('workflows', version1[0]!)
-  const ship = (run: Run): Promise<unknown> => run.step('ship', ({ key }) => [key, new Date(0)])
+  const ship = (run: Run): Promise<unknown> => run.step('ship', ({ key }) => key)
   const { flows } = await deploy({
     ship,
     order: async (run) => [await ship(run), await run.child('part', ship)],
   })
-  expect(await flows.result('r')).toEqual(
-    ['r#ship', 'r/part#ship'].map((key) => [key, '1970-01-01T00:00:00.000Z']),
-  )
+  expect(await flows.result('r')).toEqual(['r#ship', 'r/part#ship'])
 })
 
 test('a worker leaves a run of a later version alone', async () => {

@@ -8,6 +8,7 @@ import { type Journal, executorName, ifAllowed } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import {
   aboutTags,
+  heldTag,
   timerKeyOf,
   wakeUpTypes,
   runIdOf,
@@ -17,7 +18,7 @@ import {
 import { runsPerRead } from '../tuning.js'
 import { scheduledRun } from './find-run.js'
 import { owingNotes } from './owing-notes.js'
-import type { RunStateName } from './runs-api.js'
+import type { ListRunsOptions, RunStateName } from './runs-api.js'
 
 export interface Candidate {
   readonly id: string | undefined
@@ -48,6 +49,15 @@ export function checkState(state: RunStateName | undefined): void {
   )
 }
 
+/** The candidates of a list or a count. */
+export function candidatesFor(
+  journal: Journal,
+  { state, tag, owing, held }: ListRunsOptions,
+): Promise<CandidatePages> {
+  if (owing) return owingCandidates(journal)
+  return held ? heldCandidates(journal) : candidatesOf(journal, state, tag)
+}
+
 export async function candidatesOf(
   journal: Journal,
   state: RunStateName | undefined,
@@ -60,14 +70,23 @@ export async function candidatesOf(
   if (state === 'waiting') return timers(journal)
   if (state !== 'running')
     return events(journal, { types: [endOfState[state]] }, (run) => run.end?.position)
-  // A running run has a wake-up after the executor's cursor. A caller who may not see cursors searches all wake-ups.
-  const cursor = await ifAllowed(journal.cursorOf(journal.topic, executorName))
   const match = { types: withQuiet(wakeUpTypes) }
-  return events(journal, match, (run) => run.lastWakeUpPosition, cursor?.id)
+  return events(journal, match, (run) => run.lastWakeUpPosition, await handledUpTo(journal))
+}
+
+/** The candidates for `heldBecause`, newest first. */
+async function heldCandidates(journal: Journal): Promise<CandidatePages> {
+  const to = await handledUpTo(journal)
+  return events(journal, { tags: [heldTag] }, (run) => run.held?.first.position, to)
+}
+
+/** A running run has a wake-up after the executor's cursor. A caller who may not see cursors searches the whole journal. */
+async function handledUpTo(journal: Journal): Promise<bigint | undefined> {
+  return (await ifAllowed(journal.cursorOf(journal.topic, executorName)))?.id
 }
 
 /** The candidates for `isOwing`, newest first. */
-export async function owingCandidates(journal: Journal): Promise<CandidatePages> {
+async function owingCandidates(journal: Journal): Promise<CandidatePages> {
   const notes = [...(await owingNotes(journal))].reverse()
   return async (after) => {
     const before = after === undefined ? undefined : idOfPosition(after)

@@ -4,14 +4,7 @@ import type { Journal } from '../journal/journal.js'
 import { entryOf, isNote, runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
 import { countedRunsDefault, candidatesPerCountedRun } from '../limits.js'
 import { isWanted } from './list-runs.js'
-import {
-  type Candidate,
-  checkState,
-  candidatesOf,
-  owingCandidates,
-  runsAt,
-  states,
-} from './candidates.js'
+import { type Candidate, checkState, candidatesFor, runsAt, states } from './candidates.js'
 import { Queue } from './queue.js'
 import type { CountRunsOptions, RunCounts, RunStateName } from './runs-api.js'
 
@@ -19,6 +12,7 @@ interface Search {
   readonly state: RunStateName
   readonly workflow: string | undefined
   readonly owing: boolean
+  readonly held: boolean
   readonly limit: number
 }
 
@@ -29,17 +23,18 @@ export async function countRuns(
   journal: Journal,
   options: CountRunsOptions = {},
 ): Promise<RunCounts> {
-  checkOptions(options, ['state', 'workflow', 'owing', 'limit'])
+  checkOptions(options, ['state', 'workflow', 'owing', 'held', 'limit'])
   checkState(options.state)
   const { workflow } = options
   const owing = checkBoolean('owing', options.owing)
+  const held = checkBoolean('held', options.held)
   const limit = checkNumber('limit', options.limit, { default: countedRunsDefault, min: 1 })
   const counts = { running: 0, queued: 0, waiting: 0, completed: 0, failed: 0, cancelled: 0 }
   const partial: RunStateName[] = []
   for (const state of options.state === undefined ? states : [options.state]) {
-    if (owing && state !== 'failed') continue
+    if ((owing && state !== 'failed') || (held && state !== 'running')) continue
     const found: Found = new Map()
-    if (!(await find(journal, { state, workflow, owing, limit }, found))) partial.push(state)
+    if (!(await find(journal, { state, workflow, owing, held, limit }, found))) partial.push(state)
     const counted = [...found.values()].slice(0, limit)
     counts[state] = counted.length
     if (state === 'running') counts.queued = counted.filter(Boolean).length
@@ -50,7 +45,7 @@ export async function countRuns(
 /** Returns false if it has stopped at a bound. */
 async function find(journal: Journal, search: Search, found: Found): Promise<boolean> {
   const { state, workflow, owing, limit } = search
-  const candidatesAfter = await (owing ? owingCandidates(journal) : candidatesOf(journal, state))
+  const candidatesAfter = await candidatesFor(journal, search)
   const mustLoad = owing || workflow !== undefined || state === 'running' || state === 'waiting'
   let after: string | undefined
   for (let looked = 0; found.size <= limit;) {

@@ -21,10 +21,19 @@ async function cleanUpOf(journal: Journal, failed: RunState): Promise<RunOperati
   let left = listedRunsMax
   for (let runs = [failed]; runs.length > 0; left -= runs.length) {
     for (const run of runs)
-      for (const name of [...possibleCleanUp(run), ...pendingCleanUp(run)])
+      for (const name of new Set([
+        ...possibleCleanUp(run),
+        ...pendingCleanUp(run),
+        ...laterWorkOf(run),
+      ]))
         operations.push({ run: run.id, name })
     const children = runs.flatMap((run) => childrenOfFailure(run)).slice(0, left)
     runs = [...(await journal.loadAll(children)).values()]
   }
   return operations
+}
+
+/** Whatever makes a retry need `force` must be in the list. */
+function laterWorkOf(run: RunState): readonly string[] {
+  return run.end === undefined || run.undoing ? [] : run.laterWork(false)
 }

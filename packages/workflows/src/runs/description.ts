@@ -11,7 +11,10 @@ const stateOfEnd = { Completed: 'completed', Failed: 'failed', Cancelled: 'cance
 
 export function stateOf(run: RunState): RunStateName {
   if (run.end !== undefined) return stateOfEnd[run.end.type]
-  const hasWork = run.pendingWaits.length === 0 || run.entries.at(-1)?.type === 'Progress'
+  const hasWork =
+    run.held !== undefined ||
+    run.pendingWaits.length === 0 ||
+    run.entries.at(-1)?.type === 'Progress'
   return hasWork ? 'running' : 'waiting'
 }
 
@@ -61,8 +64,8 @@ function timesOf(
 }
 
 /** When a worker began the work behind an entry, in milliseconds. Infinity if others may have written the entry. */
-function beginningOf({ type, data, id }: Entry): number {
-  if (type === 'Cancelled' || wakeUpTypes.includes(type)) return Infinity
+function beginningOf({ type, data, id, reactions }: Entry): number {
+  if (type === 'Cancelled' || (wakeUpTypes.includes(type) && !reactions)) return Infinity
   const durationMs = type === 'Done' || type === 'Retrying' ? data?.durationMs : 0
   return dateOf(id).getTime() - (durationMs ?? 0)
 }
@@ -71,6 +74,7 @@ function flagsOf(run: RunState, queue?: Queue): Partial<RunStatus> {
   const { end, generation } = run
   const hasRequest = run.cancellation !== undefined
   return {
+    ...(run.held && { heldBecause: run.held.message }),
     ...(hasRequest && end === undefined && { isCancelling: true }),
     ...(hasRequest && end?.type === 'Completed' && { isCancelIgnored: true }),
     ...(run.undoing && (end === undefined || run.isStoppedInDebt) && { isUndoing: true }),

@@ -1,21 +1,17 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { fail, minute, setUp } from '../../tests-support/set-up.js'
+import { fail, minute, paid, setUp, warningsWith } from '../../tests-support/set-up.js'
 
-test("the erasure of a run without 'reuse' warns if it takes another person's run", async () => {
-  const warned = vi.spyOn(console, 'warn').mockReturnValue()
-  onTestFinished(() => warned.mockRestore())
-  const { deploy } = await setUp(inMemory)
+test("the erasure of a run of release 0.13 warns if it takes another person's run", async () => {
+  const warnings = warningsWith('GOETHE_REUSED_RUN_ERASED')
+  const { log, deploy } = await setUp(inMemory)
   const { flows } = await deploy({ render: () => 1 })
-  for (const user of [1, 2]) {
-    await flows.run('render', 'own', undefined, { tags: ['user:1'], reuse: 'ended' })
-    await flows.run('render', 'shared', undefined, {
-      tags: [`user:${user}`],
-      ...(user > 1 && { reuse: 'ended' }),
-    })
-  }
-  expect(await flows.erase('user:1')).toBe(2)
-  expect(warned.mock.calls.flat()).toEqual([expect.stringContaining("erases run 'shared'")])
+  const data = { format: 2, workflow: 'render', version: 1, tags: ['user:1'] }
+  await log.append('workflows', { type: 'Started', tags: ['run:r', 'about:user:1'], data })
+  await flows.result('r')
+  await flows.run('render', 'r', undefined, { tags: ['user:2'], reuse: 'ended' })
+  await flows.erase('user:1')
+  expect(warnings).toEqual([expect.stringContaining("erases run 'r'")])
 })
 
 test.each([
@@ -28,7 +24,11 @@ test.each([
     async echo(run, [name, isLast]: [string, boolean?]) {
       if (!isLast) return run.continueWith([name, true])
       // Its outcome comes after the next run has taken the parent's id.
-      await run.sleep('rest', 99 * minute).catch(() => run.sleep('clean-up', minute / 2))
+      await run
+        .sleep('rest', 99 * minute)
+        .catch(() =>
+          run.step('clean-up', ({ attempt }) => attempt > 1 || fail('busy'), { shielded: true }),
+        )
       return name
     },
     async render(run, [name, isLast]: [string, boolean?]) {
@@ -47,7 +47,7 @@ test.each([
   const passMinutes = async (count: number): Promise<void> => {
     for (let passed = 0; passed < count; passed++) await pass(minute)
   }
-  await flows.start('render', 'r', ['lotte'], { tags: ['user:lotte'], reuse: 'ended' })
+  await flows.start('render', 'r', ['lotte'], { tags: ['user:lotte'] })
   await passMinutes(5)
   await flows.start('render', 'r', ['albert'], { reuse: 'ended', delayMs: 2 * minute })
   await passMinutes(1 + minutes)
@@ -61,4 +61,19 @@ test.each([
   await flows.erase('user:albert')
   expect(await journalText()).not.toContain('albert')
   expect(await flows.describe('r')).toMatchObject({ isErased: true })
+})
+
+test('an erasure takes the names of operations out of the wake-ups too', async () => {
+  const { log, deploy } = await setUp(inMemory)
+  const { flows, pass } = await deploy({
+    greet: (run) =>
+      Promise.all([run.sleep('lotte', minute), run.waitFor('lotte-paid', { tags: ['order:1'] })]),
+  })
+  await flows.start('greet', 'r', undefined, { tags: ['user:1'] })
+  await pass(minute)
+  await log.append('payments', paid(1))
+  await flows.result('r')
+  await flows.erase('user:1')
+  const events = await log.read('workflows').toArray()
+  expect(events.map((event) => event.text()).join()).not.toContain('lotte')
 })

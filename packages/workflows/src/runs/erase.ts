@@ -85,7 +85,7 @@ function nameOf(target: Target): string {
   return JSON.stringify(tagsOf(target))
 }
 
-/** A redaction finds a run without the tag `use:` only by its id, so it cannot spare a later run with that id. */
+/** Releases up to 0.13 store runs without the tag `use:`. A redaction finds one only by its id, and cannot spare a later run. */
 async function warnOfReusedId({ journal, tag }: Job, id: string): Promise<void> {
   const { use, entries, isErased } = await journal.load(id)
   if (use === undefined || isErased) return
@@ -94,7 +94,7 @@ async function warnOfReusedId({ journal, tag }: Job, id: string): Promise<void> 
     return
   warn(
     'GOETHE_REUSED_RUN_ERASED',
-    `The erasure also ends and erases run '${id}', because the first run with this id was about the tag. Start it again if it had not finished, and pass 'reuse' also to the first start of an id`,
+    `The erasure also ends and erases run '${id}', because release 0.13 or earlier has stored a run with this id that was about the tag. Start it again if it had not finished`,
     { scope: journal, subject: id },
   )
 }

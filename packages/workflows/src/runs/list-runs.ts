@@ -4,20 +4,19 @@ import type { RunState } from '../journal/run-state.js'
 import { listedRunsMax } from '../limits.js'
 import { runsPerRead } from '../tuning.js'
 import { stateOf, statusOf } from './description.js'
-import { checkState, candidatesOf, owingCandidates, runsAt } from './candidates.js'
+import { checkState, candidatesFor, runsAt } from './candidates.js'
 import { Queue } from './queue.js'
 import type { ListRunsOptions, RunPage, RunStatus } from './runs-api.js'
 
 export async function listRuns(journal: Journal, options: ListRunsOptions = {}): Promise<RunPage> {
-  checkOptions(options, ['state', 'workflow', 'tag', 'owing', 'limit', 'after'])
+  checkOptions(options, ['state', 'workflow', 'tag', 'owing', 'held', 'limit', 'after'])
   const { state, tag } = options
   checkState(state)
   if (tag !== undefined) checkLabel("'tag'", tag)
   const limit = checkNumber('limit', options.limit, { default: 50, min: 1, max: listedRunsMax })
-  const owing = checkBoolean('owing', options.owing)
-  const candidatesAfter = await (owing
-    ? owingCandidates(journal)
-    : candidatesOf(journal, state, tag))
+  checkBoolean('owing', options.owing)
+  checkBoolean('held', options.held)
+  const candidatesAfter = await candidatesFor(journal, options)
   const runs: RunStatus[] = []
   let next = options.after
   for (let looked = 0; looked < listedRunsMax; looked += runsPerRead) {
@@ -41,9 +40,10 @@ export async function listRuns(journal: Journal, options: ListRunsOptions = {}):
 
 export function isWanted(
   run: RunState | undefined,
-  { state, workflow, tag }: ListRunsOptions,
+  { state, workflow, tag, held }: ListRunsOptions,
 ): run is RunState {
   if (run === undefined || (state !== undefined && stateOf(run) !== state)) return false
+  if (held && run.held === undefined) return false
   const start = run.started?.data
   if (workflow !== undefined && start?.workflow !== workflow) return false
   return tag === undefined || start?.tags.includes(tag) === true

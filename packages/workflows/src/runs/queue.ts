@@ -1,4 +1,4 @@
-/** A run in its first step has no record yet. Only the executor's consumer can tell it from a run that waits for a worker. */
+/** A run that a worker has just taken has no record yet. Only the executor's consumer can tell it from a queued one. */
 import type { ConsumerDescription } from '@goethe/core'
 import { type Journal, executorName, ifAllowed } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'

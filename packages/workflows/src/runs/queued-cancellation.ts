@@ -1,6 +1,6 @@
 /**
- * A cancelled run that no worker has begun has nothing to clean up, so it need not wait for the backlog. The consumer
- * does not show that a dead process had begun it. In that case, the next worker opens the run again for its clean-up.
+ * A cancelled run that no worker has begun has nothing to clean up, so it need not wait for the backlog. Nothing
+ * shows that a dead process of release 0.13 had begun it. In that case, the next worker opens the run again for its clean-up.
  */
 import { systemClock } from '@goethe/core'
 import { endedInQueue } from '../journal/changes.js'
@@ -22,7 +22,7 @@ export async function endIfQueued(journal: Journal, id: string): Promise<void> {
   await journal.write(run, viewOf(run, sweepId), endedInQueue(run))
 }
 
-/** A worker that has fetched the start may have begun it, without having told the log yet. */
+/** A worker of release 0.13 that has fetched the start may have begun it, without having told the log yet. */
 async function mayBeFetched({ log, topic }: Journal, { started }: RunState): Promise<boolean> {
   const { instances, backlog } = await log.describeConsumer(topic, executorName, {
     backlog: true,

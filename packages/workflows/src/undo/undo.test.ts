@@ -37,11 +37,11 @@ const asChild = (run: Run, workflow = 'book'): Promise<unknown> =>
 const withoutCancellation = (run: Run): Promise<string> =>
   till.pay(run, 'hotel').then((key) => rest(run).then(bug, () => key))
 
-async function release(job: Workflow, others: Definitions = {}, strict = true): Promise<void> {
+async function release(job: Workflow, others: Definitions = {}): Promise<void> {
   await deployed?.stopAtOnce()
   deployed = await bench.deploy(
     { job, book, ...till.undos, ...others },
-    { strict, keepMs: Infinity },
+    { strict: true, keepMs: Infinity },
   )
   flows = deployed.flows
 }
@@ -111,23 +111,20 @@ test.each<[string, string, Workflow]>([
   expect(await bench.log.scheduled('workflows')).toEqual([])
 })
 
-test.each([true, false])(
-  'with strict: %s, a cancelled run undoes a child that completes all the same',
-  async (strict) => {
-    await start(
-      (run) => till.pay(run, 'a').then(() => asChild(run, 'part')),
-      { part: withoutCancellation },
-      strict,
-    )
-    expect(await cancel()).toBe('+a +hotel -hotel -a cancelled')
-  },
-)
+test('a cancelled run undoes a child that completes all the same', async () => {
+  await start((run) => till.pay(run, 'a').then(() => asChild(run, 'part')), {
+    part: withoutCancellation,
+  })
+  expect(await cancel()).toBe('+a +hotel -hotel -a cancelled')
+})
 
 test('a sweep keeps the result of a cancelled child for its undo', async () => {
   await start(
-    (run) => asChild(run, 'part').catch(() => rest(run).then(bug)),
+    (run) =>
+      asChild(run, 'part').catch(() =>
+        run.step('tell', bug, { shielded: true, maxAttempts: 2, retryDelayMs: day }),
+      ),
     { part: withoutCancellation },
-    false,
   )
   await cancel()
   await flows.sweep({ keepMs: 0 })
@@ -162,7 +159,9 @@ test('an interrupted first step is undone, even after a sweep and without its co
   await deployed!.stopAtOnce()
   await flows.sweep({ keepMs: 0 })
   await release(bug)
-  expect(await summary(minute)).toBe('+a -a failed')
+  await summary(day)
+  expect(bench.errors.splice(0).map(String)).toEqual([expect.stringContaining('is held')])
+  expect(await cancel()).toBe('+a -a cancelled')
 })
 
 test('a release can give an undo to a finished step, which keeps its place in the order', async () => {
@@ -219,7 +218,7 @@ test('a cancellation does not reach an undo, and a retry continues one that was 
     slow,
   })
   expect(await cancel()).toBe('+a waiting')
-  expect((await flows.waiting()).runs).toHaveLength(2)
+  expect((await flows.list({ state: 'waiting' })).runs).toHaveLength(2)
   expect([await flows.cancel('r/a~undo'), await summary()]).toEqual([false, '+a waiting'])
   await flows.cancel('r/a~undo', { force: true })
   expect(await summary()).toBe('+a stopped')
@@ -255,7 +254,7 @@ test('the retry of a parent never runs an undone child again, even after a sweep
   expect([await retry(), calls]).toEqual(['+a -a failed', 1])
 })
 
-test('an undone run outlasts its parent while a run above can be retried, so its keys are not used again', async () => {
+test('an undone run and its parent stay while a run above can be retried, so its keys are not used again', async () => {
   let calls = 0
   const part: Workflow = (run) =>
     till.pay(run, 'a').then(() => run.step('ship', () => calls++ || bug(), { maxAttempts: 1 }))
@@ -265,7 +264,6 @@ test('an undone run outlasts its parent while a run above can be retried, so its
     await summary(day / 2)
     await flows.sweep({ keepMs: minute })
   }
-  await expect(flows.describe('r/c')).rejects.toThrow('There is no run')
   expect(await retry()).toBe('+a -a failed')
   await summary(day)
   await flows.sweep({ keepMs: 0 })
@@ -301,7 +299,7 @@ test.each(['itself', 'a child'])(
 )
 
 test.each(['returned', 'continued'])(
-  'a child that has undone a step and %s keeps its result for a swept parent',
+  'a child that has undone a step and %s keeps its result through a sweep',
   async (end) => {
     let calls = 0
     const part: Workflow = (run, isLater) =>
@@ -326,7 +324,9 @@ test('the loser of a race is undone, even if a cancellation lets it finish after
       shielded: true,
       undo: till.refund,
     })
-  await start((run) => rest(run).catch(() => Promise.race([late(run), pause(run)])), {}, false)
+  await start((run) =>
+    rest(run).catch(() => Promise.race([late(run), run.append('note', 'notes', 'late')])),
+  )
   await cancel()
   expect(await summary(minute)).toBe('+a -a completed')
 })
@@ -545,14 +545,15 @@ test('check() reports code without the workflow of an undo, whose workers leave 
     { old },
   )
   await summary()
-  await release(rest)
+  const job: Workflow = (run) => run.step('a', () => 1).then(() => rest(run))
+  await release(job)
   expect((await flows.check().next()).value).toMatchObject({
     id: 'r',
     stop: expect.stringContaining("'old', so its workers could not undo 'a'"),
   })
   expect(await cancel()).toBe('+a waiting')
   expect(bench.errors.splice(0).map(String)).toEqual([expect.stringContaining("workflow 'old'")])
-  await release(rest, { old })
+  await release(job, { old })
   expect(await summary(minute)).toBe('+a -a cancelled')
 })
 
@@ -613,7 +614,7 @@ test.each<[string, () => unknown]>([
 
 /** A program in JavaScript can pass any arguments. */
 type LooseRun = Record<
-  Exclude<keyof Run, 'id' | 'version' | 'isReplaying'>,
+  Exclude<keyof Run, 'id' | 'version' | 'isReplaying' | 'patched'>,
   (...values: unknown[]) => unknown
 >
 
@@ -651,19 +652,14 @@ test("the input of a child may have data with the name 'undo', or repeat the und
   expect(await flows.result('r')).toEqual([{ undo: 'refund' }, { seat: 7 }])
 })
 
-test('a run with an undo is stored in version 4', async () => {
+test('undos are stored as notes', async () => {
   till.refused.add('nothing')
   await start((run) => run.step('a', () => 1, { undo: [till.refund, 7] }).then(bug))
   await summary()
   const eventsOf = (id: string): Promise<unknown> =>
     bench.log.read('workflows', { match: { tags: [`run:${id}`] } }).toArray()
   expect(await eventsOf('r')).toMatchObject([
-    { type: 'Started', data: { format: 3 } },
-    {
-      type: 'Started',
-      data: { format: 4, baseFormat: 3 },
-      metadata: { carriedFrom: expect.any(String) },
-    },
+    { type: 'Started', data: { format: 4, baseFormat: 3 } },
     {
       type: 'Done',
       data: {
@@ -692,6 +688,7 @@ test('a run with an undo is stored in version 4', async () => {
   ])
   expect(await eventsOf('r/a~undo')).toMatchObject([
     { data: { format: 4, baseFormat: 3, isUndo: true, input: { input: 7, result: 1 } } },
+    { type: 'QuietWoken' },
     { type: 'Done' },
     { type: 'Failed' },
   ])

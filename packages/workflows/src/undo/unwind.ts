@@ -14,7 +14,6 @@ import {
   type Change,
   done,
   givenUp,
-  inheritedFormat,
   merged,
   retried,
   revived,
@@ -26,7 +25,7 @@ import { childrenOf, hasEndedUndone, isUndoName, needsUndo, undoNameOf } from '.
 import { lastingUidOf, stepKeyOf, undoIdOf } from '../journal/identity.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
-import { draft, format } from '../journal/stored-form.js'
+import { draft, plainFormat } from '../journal/stored-form.js'
 import type { UndoInput } from '../run-api.js'
 import { type EndedChild, endedChild } from './ended-child.js'
 
@@ -83,7 +82,7 @@ async function settleChild(
   const cancellation = child && givenUp(child)
   if (cancellation !== undefined) return merged([wait, cancellation])
   if (child?.isStoppedInDebt && !isRetriedSince(run, ended)) return stopForChild(run, id)
-  if (child === undefined || !isRetriedSince(run, ended) || (await isSwept(journal, child)))
+  if (child === undefined || !isRetriedSince(run, ended))
     return stop(
       run,
       name,
@@ -110,7 +109,7 @@ async function settleUndo(
   if (!isRetriedSince(run, ended) || ended.isIdTaken || outcome.error.message === erasure.message)
     return stop(run, name, `the undo of '${owed}' has failed in run '${id}'`, error)
   // Under its old id, it keeps at least its idempotency keys.
-  if (child === undefined || (await isSwept(journal, child))) return undoStarted(run, owed, id)
+  if (child === undefined) return undoStarted(run, owed, id)
   const wasCancelled = child.cancellation !== undefined || child.end!.type === 'Cancelled'
   return merged([wait, wasCancelled ? revived(child, false) : retried(child)])
 }
@@ -140,7 +139,8 @@ function undoStarted(run: RunState, owed: string, id: string): Change {
     tags: run.started!.data!.tags,
     parent: { id: run.id, name },
     uid: lastingUidOf(run),
-    ...inheritedFormat(Math.max(run.baseFormat!, format), true),
+    baseFormat: Math.max(run.baseFormat!, plainFormat),
+    isUndo: true as const,
     ...(run.use && { parentUse: run.use }),
   }
   const wait = waiting(run.id, { name, kind: 'child', child: id })
@@ -149,11 +149,6 @@ function undoStarted(run: RunState, owed: string, id: string): Change {
 
 function isRetriedSince({ entries }: RunState, { endId }: EndedChild): boolean {
   return entries.some(({ type, id }) => type === 'Retried' && id > endId)
-}
-
-/** True if a sweep is about to remove the events of this ended run. */
-async function isSwept(journal: Journal, { end, isStoppedInDebt }: RunState): Promise<boolean> {
-  return !isStoppedInDebt && end!.position < ((await journal.lastSweep())?.before ?? 0n)
 }
 
 function stop(run: RunState, operation: string, problem: string, { message }: StoredError): Change {

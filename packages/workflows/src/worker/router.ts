@@ -2,12 +2,20 @@
 import type { EventQueryItem, LogEvent } from '@goethe/core'
 import { literally, nextTurn } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
-import { type Draft, type RunData, draft, entryOf, runIdOf } from '../journal/stored-form.js'
+import {
+  type Draft,
+  type RunData,
+  draft,
+  entryOf,
+  runIdOf,
+  useOf,
+  withUse,
+} from '../journal/stored-form.js'
 import { routedEventsMax, routedTagsMax } from '../tuning.js'
 import type { Member } from './consumer-set.js'
 import { WaitSearch } from './wait-search.js'
 
-type OpenWait = RunData['Waiting'] & { readonly since: string }
+type OpenWait = RunData['Waiting'] & { readonly since: string; readonly use: string | undefined }
 
 type OpenWaits = Map<string, Map<string, OpenWait>>
 
@@ -73,7 +81,14 @@ function openWaitsIn(records: readonly LogEvent[]): OpenWaits {
     const { type, data, id: since } = entryOf(event)
     if (id === undefined || data === undefined) continue
     if (type === 'Waiting')
-      runs.set(id, (runs.get(id) ?? new Map()).set(data.name, { since: String(since), ...data }))
+      runs.set(
+        id,
+        (runs.get(id) ?? new Map()).set(data.name, {
+          since: String(since),
+          use: useOf(event),
+          ...data,
+        }),
+      )
     else if (type === 'Done') runs.get(id)?.delete(data.name)
     else runs.delete(id)
   }
@@ -85,8 +100,11 @@ function wakeUpsFor(runs: OpenWaits, events: readonly LogEvent[]): Draft[] {
     events.some((event) => match.some((item) => fits(event, item)) && event.id > BigInt(after))
   // During an update, the wake-up may reach a worker that does not watch this topic yet.
   const { topic } = events[0]!
-  const wakeUpFor = (id: string, { name, since, in: topics = [] }: OpenWait): Draft =>
-    draft(id, 'Woken', topics.includes(topic) ? { name, since } : { name, since, topic })
+  const wakeUpFor = (id: string, { name, since, use, in: topics = [] }: OpenWait): Draft =>
+    withUse(
+      draft(id, 'Woken', topics.includes(topic) ? { name, since } : { name, since, topic }),
+      use,
+    )
   return [...runs].flatMap(([id, waits]) =>
     [...waits.values()].filter(isAnswered).map((wait) => wakeUpFor(id, wait)),
   )

@@ -54,58 +54,63 @@ test('an error of onFailure goes to onError', async () => {
   expect(errors.splice(0).map(String)).toEqual(['Error: r: No label'])
 })
 
-test('a start warns only if another workflow has its id', async () => {
-  const lines = printed('warn')
-  const flows = (await setUp(inMemory)).define({ fulfil: echo, refund: echo })
-  for (const name of ['fulfil', 'fulfil', 'refund']) await flows.start(name, 'order-17')
-  expect(lines).toEqual([expect.stringMatching(/'refund' .*'order-17' .*GOETHE_RUN_ID_TAKEN/u)])
+test('a new trigger on a topic with events needs from, and one on an empty topic does not', async () => {
+  const { log, deploy } = await setUp(inMemory)
+  await deploy({ echo }, { topic: 'early' }, starting('echo'))
+  await log.append('users', 'old')
+  await deploy({ echo }, { topic: 'early' }, starting('echo'))
+  await expect(deploy({ echo }, {}, starting('echo'))).rejects.toThrow("Pass from: 'end'")
+  const { flows, worker } = await deploy({ echo }, {}, { from: 'start', ...starting('echo') })
+  await worker.idle()
+  expect(await flows.counts()).toMatchObject({ completed: 1 })
 })
 
 test.each([
-  [undefined, [expect.stringMatching(/'users' .*GOETHE_TRIGGER_OLD_EVENTS/u)]],
-  ['start', []],
-] as const)(
-  'a new trigger gets old events, and warns unless it has from: %s',
-  async (from, want) => {
-    const lines = printed('warn')
-    const { log, deploy } = await setUp(inMemory)
-    await log.append('users', 'old')
-    const { flows, worker } = await deploy({ echo }, {}, { from, ...starting('echo') })
-    await worker.idle()
-    expect(await flows.counts()).toMatchObject({ completed: 1 })
-    expect(lines).toEqual(want)
-  },
-)
-
-test('the hold that a warning advises keeps the events of a trigger, until it is released', async () => {
-  const lines = printed('warn')
-  const { log, deploy } = await setUp(inMemory)
-  /** Returns the number of runs. After the worker has closed, an event comes, and a trim. */
-  async function runsWith(hold?: boolean): Promise<number> {
-    const { flows, worker } = await deploy({ echo }, {}, { hold, ...starting('echo') })
-    await worker.idle()
-    await worker.close()
-    const { lastId } = await log.append('users', 'joined')
-    await log.trim('users', { before: lastId + 1n })
-    return (await flows.counts()).completed
-  }
-  expect([await runsWith(), await runsWith()]).toEqual([0, 0])
-  expect(lines).toEqual([expect.stringMatching(/set \{ hold: true \}.*GOETHE_EVENTS_LOST/u)])
-  expect([await runsWith(true), await runsWith(), await runsWith(false)]).toEqual([0, 1, 2])
-  expect(await runsWith()).toBe(2)
+  [undefined, day, 1],
+  [undefined, 15 * day, 0],
+  [true, 15 * day, 1],
+  [false, day, 0],
+])('with hold: %s, a trim after %i ms leaves a trigger %i events', async (hold, ms, count) => {
+  printed('warn')
+  const { log, clock, deploy } = await setUp(inMemory)
+  const work = { hold, ...starting('echo') }
+  const first = await deploy({ echo }, {}, work)
+  await first.worker.idle()
+  await first.worker.close()
+  await log.append('users', 'joined')
+  clock.advance(ms)
+  await log.trim('users', { before: 'end' })
+  const { flows, worker } = await deploy({ echo }, {}, work)
+  await worker.idle()
+  expect(await flows.counts()).toMatchObject({ completed: count })
 })
 
-test('another service on the same trigger is reported, even after a sweep, and another release is not', async () => {
-  const { deploy, errors } = await setUp(inMemory)
+test('another service on the same trigger is refused, even after a sweep, and another release is not', async () => {
+  const { deploy } = await setUp(inMemory)
   await deploy({ welcome: echo }, {}, starting('welcome'))
   const { flows } = await deploy({ welcome: echo, greet: echo }, {}, starting('greet'))
   await deploy({ bill: echo }, { topic: 'bills' }, starting('bill'))
-  expect(errors).toEqual([])
   await flows.sweep({ keepMs: 0 })
-  await deploy({ bill: echo }, {}, starting('bill'))
-  expect(errors.splice(0).map(String)).toEqual([
-    expect.stringMatching(/welcome, greet.*'users'.*GOETHE_TRIGGER_SHARED/u),
-  ])
+  await expect(deploy({ bill: echo }, {}, starting('bill'))).rejects.toThrow(
+    /welcome, greet.*'users'/u,
+  )
+  await deploy({ greet: echo }, {}, starting('greet'))
+})
+
+test('a repeated event of a trigger is no error after a release has renamed its workflow', async () => {
+  const { log, deploy } = await setUp(inMemory)
+  await log.append('users', 'joined')
+  for (const name of ['greet', 'welcome']) {
+    await log.cursor('users', 'workflows-starter').seek('start')
+    const { flows, worker } = await deploy(
+      { [name]: echo },
+      {},
+      { on: { users: () => [name, 'r'] } },
+    )
+    await worker.idle()
+    await worker.close()
+    expect(await flows.describe('r')).toMatchObject({ workflow: 'greet' })
+  }
 })
 
 test('a trigger that reuses an id merges the events that have piled up, and ignores repeated ones', async () => {
@@ -191,7 +196,7 @@ test('a step with many failed attempts goes on at its time after a sweep has dro
   await flows.start('fan', 'r')
   for (let round = 0; round < 3; round++) await pass(minute)
   await flows.sweep({ keepMs: 0 })
-  expect((await flows.historyOf('r')).length).toBeLessThan(40)
+  expect((await flows.describe('r')).timeline.length).toBeLessThan(40)
   expect((await flows.describe('r')).waits).toHaveLength(30)
   await pass(minute)
   expect(await flows.result('r')).toEqual(Array(30).fill(5))

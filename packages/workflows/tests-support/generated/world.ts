@@ -108,7 +108,7 @@ export class World {
   async #checkJournal(): Promise<void> {
     for (const { id, state, error } of (await this.flows.list({ limit: 1000 })).runs) {
       expect({ id, state, error }).toEqual({ id, state: 'completed', error: undefined })
-      const records = (await this.flows.historyOf(id))
+      const records = (await this.flows.describe(id)).timeline
         .filter(({ type }) => type !== 'Resumed')
         .map(({ type, name, attempt }) => `${type} ${name} ${attempt}`)
       expect(records).toEqual([...new Set(records)])

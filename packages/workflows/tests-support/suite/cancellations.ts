@@ -23,7 +23,7 @@ export function testCancellations(open: OpenLog): void {
     expect([(await flows.describe('r')).state, mails]).toEqual(['cancelled', 0])
   })
 
-  test('after a further cancellation, only shielded operations run', async () => {
+  test('a cancelled run stops at further work, and after a second request runs only shielded operations', async () => {
     const { flows, worker } = await (
       await setUp(open)
     ).deploy({
@@ -39,7 +39,7 @@ export function testCancellations(open: OpenLog): void {
     await worker.idle()
     await flows.cancel('r')
     await worker.idle()
-    expect(await flows.describe('r')).toMatchObject({ waits: [{ name: 'pause-2' }] })
+    expect(await flows.describe('r')).toMatchObject({ error: { reason: 'workAfterCancel' } })
     await flows.cancel('r')
     expect(await flows.result('r')).toEqual(['refused', 'released'])
   })
@@ -51,7 +51,9 @@ export function testCancellations(open: OpenLog): void {
     const job = (run: Run): Promise<unknown> =>
       run
         .step('book', gate.work)
-        .finally((): unknown => run.step('release', () => released.push(run.id)))
+        .finally((): unknown =>
+          run.step('release', () => released.push(run.id), { shielded: true }),
+        )
     const { flows, stopAtOnce } = await deploy({ job }, {}, { concurrency: 1 })
     for (const id of ['begun', 'fetched', 'queued']) await flows.start('job', id)
     await gate.entered

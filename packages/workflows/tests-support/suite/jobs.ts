@@ -82,7 +82,7 @@ export function testJobs(open: OpenLog): void {
     await aborted(step)
     await deploy({ job: (run) => run.step('one', ({ attempt }) => attempt) })
     expect(await flows.result('r')).toBe(1)
-    expect((await flows.historyOf('r')).map(({ type }) => type)).toEqual([
+    expect((await flows.describe('r')).timeline.map(({ type }) => type)).toEqual([
       'Started',
       'Done',
       'Completed',

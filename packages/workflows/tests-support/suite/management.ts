@@ -15,7 +15,7 @@ export function testManagement(open: OpenLog): void {
       false,
     ])
     expect(await flows.run('echo', 'r', 3)).toBe(1)
-    for (const call of [flows.result, flows.describe, flows.historyOf, flows.cancel, flows.retry]) {
+    for (const call of [flows.result, flows.describe, flows.cancel, flows.retry]) {
       await expect(call('other')).rejects.toThrow(UnknownRunError)
     }
     await expect(flows.follow('other').next()).rejects.toThrow("There is no run 'other'")
@@ -108,7 +108,9 @@ export function testManagement(open: OpenLog): void {
     await aborted(step)
     gate.open('too late to stop')
     await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
-    expect((await flows.historyOf('r')).map(({ value }) => value)).toContain('too late to stop')
+    expect((await flows.describe('r')).timeline.map(({ value }) => value)).toContain(
+      'too late to stop',
+    )
     expect(await typesIn('parcels')).toEqual([])
   })
 
@@ -129,7 +131,9 @@ export function testManagement(open: OpenLog): void {
     await worker.idle()
     await flows.cancel('r')
     await worker.idle()
-    expect((await flows.waiting()).runs).toMatchObject([{ id: 'r', isCancelling: true }])
+    expect((await flows.list({ state: 'waiting' })).runs).toMatchObject([
+      { id: 'r', isCancelling: true },
+    ])
     await pass(1000)
     await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
     expect(await typesIn('seats')).toEqual(['Released'])
@@ -167,7 +171,8 @@ export function testManagement(open: OpenLog): void {
     })
     await expect(flows.run('outer', 'r')).rejects.toThrow('The child failed')
     isBroken = false
-    expect(await flows.retry('r')).toBe(true)
+    await expect(flows.retry('r')).rejects.toThrow("after its error, with 'alarm'")
+    expect(await flows.retry('r', { force: true })).toBe(true)
     expect(await flows.result('r')).toBe('mended')
     expect(calls).toEqual(['handled', 'good', 'bad', 'alarm', 'bad'])
     expect(await flows.retry('r')).toBe(false)
@@ -191,7 +196,7 @@ export function testManagement(open: OpenLog): void {
     await flows.start('all', 'r')
     await pass(minute)
     await pass(day - minute)
-    expect((await flows.failed()).runs).toMatchObject([{ id: 'r' }])
+    expect((await flows.list({ state: 'failed' })).runs).toMatchObject([{ id: 'r' }])
     isBroken = false
     await flows.retry('r')
     await pass(0)

@@ -15,7 +15,7 @@ export function testQueues(open: OpenLog): void {
     expect(await flows.start('echo', 'r')).toBe(false)
     expect(await flows.start('echo', 'r', 0, { delayMs: 1, reuse: 'ended' })).toBe(false)
     await pass(day - minute)
-    expect((await flows.waiting()).runs).toMatchObject([
+    expect((await flows.list({ state: 'waiting' })).runs).toMatchObject([
       { id: 'r', isQueued: true, waits: [{ until: new Date('2026-01-02') }] },
     ])
     await pass(minute)

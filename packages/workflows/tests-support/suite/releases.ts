@@ -1,38 +1,51 @@
 import { expect, test } from 'vitest'
-import { type Definitions, type Run, workflows } from '../../src/index.js'
-import { draft } from '../../src/journal/stored-form.js'
+import { type Run, workflows } from '../../src/index.js'
 import type { OpenLog } from '../logs.js'
 import { replacing } from '../rival.js'
-import { awaitPayment, day, fail, minute, paid, setUp } from '../set-up.js'
-
-async function releaseAfter(run: Run, payment: Promise<unknown>): Promise<unknown> {
-  try {
-    return await payment
-  } finally {
-    await run.append('release', 'seats', { type: 'Released' })
-  }
-}
+import { Gate, awaitPayment, day, minute, paid, setUp } from '../set-up.js'
 
 export function testReleases(open: OpenLog): void {
-  test('a new release finds the steps of a run by their names', async () => {
-    const { deploy } = await setUp(open)
-    const { flows, worker } = await deploy({
-      async order(run) {
-        for (const name of ['removed', 'moved', 'before renaming'])
-          await run.step(name, () => 'old')
-        await run.sleep('rest', day)
-      },
-    })
-    await flows.start('order', 'r')
-    await worker.idle()
-    await worker.close()
-    async function order(run: Run): Promise<unknown[]> {
-      const results = [await run.step('added', () => 'new'), await run.step('renamed', () => 'new')]
-      await run.sleep('rest', 9 * day)
-      return [...results, await run.step('moved', () => 'new'), run.version]
+  test('a run that a release does not fit is held through a sweep, and a rollback heals it', async () => {
+    const { deploy, errors } = await setUp(open)
+    const keys: string[] = []
+    const orderWith = (name: string) => async (run: Run) => {
+      await run.step(name, ({ key }) => keys.push(key))
+      await run.sleep('rest', day)
     }
-    await (await deploy({ order: { version: 2, run: order } })).pass(day)
-    expect(await flows.describe('r')).toMatchObject({ result: ['new', 'new', 'old', 1] })
+    const first = await deploy({ order: orderWith('pay') })
+    await first.flows.start('order', 'r')
+    await first.worker.idle()
+    await first.worker.close()
+
+    const { flows, worker, pass } = await deploy({ order: orderWith('charge') })
+    await pass(day)
+    await pass(minute)
+    const difference = "at its start, the run began 'pay', but the code begins 'charge'"
+    expect(errors.splice(0).map(String)).toEqual([expect.stringContaining(difference)])
+    const held = [{ id: 'r', state: 'running', heldBecause: expect.stringContaining(difference) }]
+    expect((await flows.list({ held: true })).runs).toMatchObject(held)
+    await worker.close()
+    await flows.sweep({ keepMs: 0 })
+    expect((await flows.list({ state: 'running' })).runs).toMatchObject(held)
+    expect(await flows.counts({ held: true })).toMatchObject({ running: 1 })
+
+    await (await deploy({ order: orderWith('pay') })).pass(2 * minute)
+    expect([(await flows.describe('r')).state, keys.length]).toEqual(['completed', 1])
+    expect(await flows.counts({ held: true })).toMatchObject({ running: 0 })
+  })
+
+  test('a run that was interrupted in its first step takes the old branch of a patch', async () => {
+    const { deploy } = await setUp(open)
+    const gate = new Gate()
+    const { flows, stopAtOnce } = await deploy({ order: (run) => run.step('pay', gate.work) })
+    await flows.start('order', 'old')
+    const { key } = await gate.entered
+    await stopAtOnce()
+    await deploy({
+      order: (run) => run.step(run.patched('renamed') ? 'charge' : 'pay', (step) => step.key),
+    })
+    expect(await flows.result('old')).toBe(key)
+    expect(await flows.run('order', 'new')).toContain('new#charge#')
   })
 
   test('an old worker leaves unknown workflows and newer versions to a new one, and says so', async () => {
@@ -49,35 +62,6 @@ export function testReleases(open: OpenLog): void {
     await old.worker.close()
     await (await deploy(release)).pass(minute)
     expect([await flows.result('added'), await flows.result('changed')]).toEqual(['new', 'new'])
-  })
-
-  test('a run whose code no longer fits stops, and goes on after a retry', async () => {
-    const { log, deploy } = await setUp(open)
-    const order = (run: Run): Promise<unknown> =>
-      Promise.all([run.sleep('rest', day), run.child('pay', awaitPayment, 1)])
-    const first = await deploy({ order, awaitPayment })
-    await first.flows.start('order', 'r')
-    await first.worker.idle()
-    await first.worker.close()
-
-    const second = await deploy({
-      order: (run) => run.step('rest', () => 1).catch(String),
-      awaitPayment,
-    })
-    await second.pass(day)
-    await expect(second.flows.result('r')).rejects.toThrow(
-      "'rest' was stored by sleep(), but is now used by step()",
-    )
-    await log.append('payments', paid(1, 'cash'))
-    await second.worker.idle()
-    await second.worker.close()
-
-    const { flows } = await deploy({
-      order: async (run) => ((await order(run)) as unknown[])[1],
-      awaitPayment,
-    })
-    await flows.retry('r')
-    expect(await flows.result('r')).toBe('cash')
   })
 
   test('a release that watches other topics misses no event', async () => {
@@ -110,134 +94,6 @@ export function testReleases(open: OpenLog): void {
     await define({}).sweep({ keepMs: 0 })
     await (await deploy({ awaitPayment })).worker.idle()
     expect(await old.flows.describe('r')).toMatchObject({ result: 'card' })
-  })
-
-  test('a run whose sleep a release has removed is listed with its next wait', async () => {
-    const { deploy } = await setUp(open)
-    const { flows, worker } = await deploy({ order: (run) => run.sleep('removed', day) })
-    await flows.start('order', 'r')
-    await worker.idle()
-    await worker.close()
-    await (await deploy({ order: (run) => awaitPayment(run, 1) })).pass(day)
-    expect((await flows.waiting()).runs).toMatchObject([{ id: 'r', waits: [{ name: 'paid' }] }])
-  })
-
-  test('a cancellation passes an added step that is shielded, and the run cleans up', async () => {
-    const { deploy, typesIn } = await setUp(open)
-    const order = (run: Run): Promise<unknown> => releaseAfter(run, awaitPayment(run, 1))
-    const { flows, worker } = await deploy({ order })
-    await flows.start('order', 'r')
-    await worker.idle()
-    await worker.close()
-    await deploy({
-      order: (run) => run.step('added', () => 1, { shielded: true }).then(() => order(run)),
-    })
-    await flows.cancel('r')
-    await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
-    expect(await typesIn('seats')).toEqual(['Released'])
-  })
-
-  test('a cancellation lets added steps run, also through their retries, and the run cleans up', async () => {
-    const { log, deploy, typesIn } = await setUp(open)
-    const order = (run: Run): Promise<unknown> => releaseAfter(run, awaitPayment(run, 1))
-    const first = await deploy({ order })
-    for (const id of ['cancelled first', 'woken first']) await first.flows.start('order', id)
-    await first.worker.idle()
-    await first.worker.close()
-    const calls: string[] = []
-    const { flows, worker, pass } = await deploy({
-      async order(run) {
-        await run.step('flaky', ({ attempt }) => attempt > 1 || fail('busy'))
-        await run.step('added', () => calls.push('added'))
-        await order(run)
-        await run.step('ticket', () => calls.push('ticket'))
-      },
-    })
-    await flows.cancel('cancelled first')
-    await log.append('workflows', draft('woken first', 'Woken', { name: 'other' }))
-    await worker.idle()
-    await flows.cancel('woken first')
-    await pass(minute)
-    expect((await flows.list()).runs).toMatchObject([
-      { state: 'cancelled' },
-      { state: 'cancelled' },
-    ])
-    expect(await typesIn('seats')).toEqual(['Released', 'Released'])
-    expect(calls).toEqual(['added', 'added'])
-  })
-
-  test('a cancellation executes no step of a run whose resume point a release has removed or bypasses', async () => {
-    const { deploy } = await setUp(open)
-    const first = await deploy({ order: (run) => awaitPayment(run, 1) })
-    for (const id of ['removed', 'bypassed']) await first.flows.start('order', id)
-    await first.worker.idle()
-    await first.worker.close()
-    let tickets = 0
-    const { flows } = await deploy({
-      async order(run) {
-        if (run.id === 'bypassed' && !(await run.step('is free', () => true)))
-          await awaitPayment(run, 1)
-        await run.step('ticket', () => tickets++)
-      },
-    })
-    for (const id of ['removed', 'bypassed']) {
-      await flows.cancel(id)
-      await expect(flows.result(id)).rejects.toThrow("gets the cancellation at 'ticket'")
-    }
-    expect(tickets).toBe(0)
-  })
-
-  test('a cancellation that an added step would take stops the run if the way back needs its result, and a retry cleans up', async () => {
-    const { deploy, typesIn } = await setUp(open)
-    const order = (run: Run): Promise<unknown> =>
-      releaseAfter(run, run.child('pay', awaitPayment, 1))
-    const releaseWith = (shielded: boolean): Definitions => ({
-      awaitPayment,
-      order: (run) => run.step('added', () => [1], { shielded }).then(([one]) => one && order(run)),
-    })
-    const { flows, worker } = await deploy({ order, awaitPayment })
-    for (const id of ['r', 'unmended']) await flows.start('order', id)
-    await worker.idle()
-    await worker.close()
-
-    const second = await deploy(releaseWith(false))
-    for (const id of ['r', 'unmended']) {
-      await flows.cancel(id)
-      await expect(flows.result(id)).rejects.toThrow(
-        "it was cancelled at 'pay', but its function now gets the cancellation at 'added'",
-      )
-      await expect(flows.result(`${id}/pay`)).rejects.toMatchObject({ name: 'Cancelled' })
-    }
-    await flows.retry('unmended')
-    await expect(flows.result('unmended')).rejects.toMatchObject({ name: 'Stopped' })
-    await flows.retry('unmended', { force: true })
-    await expect(flows.result('unmended')).rejects.toMatchObject({ name: 'Cancelled' })
-    await second.worker.close()
-
-    await deploy(releaseWith(true))
-    await flows.retry('r')
-    await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
-    expect(await typesIn('seats')).toEqual(['Released'])
-  })
-
-  test('an old worker cancels a run in its wait, although a new one has added a step', async () => {
-    const { log, define, deploy } = await setUp(open)
-    const order = (run: Run): Promise<unknown> => awaitPayment(run, 1)
-    const flows = define({ order })
-    await flows.start('order', 'r')
-    for (const release of [
-      order,
-      (run: Run) => run.step('added', () => 1).then(() => order(run)),
-    ]) {
-      await log.append('workflows', { type: 'Woken', tags: ['run:r'], data: { name: '' } })
-      const { worker } = await deploy({ order: release })
-      await worker.idle()
-      await worker.close()
-    }
-    expect((await flows.historyOf('r')).at(-1)).toMatchObject({ name: 'added' })
-    await flows.cancel('r')
-    await deploy({ order })
-    await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
   })
 
   test('the earliest cause wins a race, although no worker ran at that time', async () => {

@@ -9,7 +9,7 @@ async function collect(run: Run): Promise<unknown> {
 }
 
 export function testStarts(open: OpenLog): void {
-  test('a scheduled start takes its id only when it is due, and any other start takes it at once', async () => {
+  test('the first scheduled start of an id counts, and any other start takes the id at once', async () => {
     const { log, deploy } = await setUp(open)
     const { flows, pass } = await deploy({ echo: (_run, input: number) => input })
     const delay = { delayMs: minute }
@@ -23,7 +23,19 @@ export function testStarts(open: OpenLog): void {
           })
       }
     await pass(minute)
-    expect(await Promise.all(ids.map((id) => flows.result(id)))).toEqual([0, 0, 1, 1])
+    expect(await Promise.all(ids.map((id) => flows.result(id)))).toEqual([0, 0, 1, 0])
+  })
+
+  test("a start with another workflow's id is refused, and a scheduled one is reported", async () => {
+    const { log, define } = await setUp(open)
+    let report: (error: unknown) => void
+    const reported = new Promise((resolve) => (report = resolve))
+    const flows = define({ order: () => 1, refund: () => 2 }, { onError: (error) => report(error) })
+    await flows.start('order', 'r')
+    expect(await flows.start('order', 'r')).toBe(false)
+    await expect(flows.start('refund', 'r')).rejects.toThrow("belongs to a run of 'order'")
+    await log.append('returns', 'returned', { schedule: [flows.starting('refund', 'r')] })
+    expect(String(await reported)).toContain("belongs to a run of 'order'")
   })
 
   test("after: 'start' begins at the write that has scheduled a run, also after a delay and a sweep", async () => {

@@ -64,6 +64,34 @@ export function testUpkeep(open: OpenLog): void {
     expect(await flows.describe('r')).toMatchObject({ state: 'completed' })
   })
 
+  test('a stopped run outlasts sweeps, until a cancellation dismisses it', async () => {
+    const { flows, worker } = await (
+      await setUp(open)
+    ).deploy({ stuck: () => new Promise(() => undefined), broken: () => fail('broken') })
+    for (const name of ['stuck', 'broken']) await flows.start(name, name)
+    await worker.idle()
+    for (const _ of [1, 2]) await flows.sweep({ keepMs: 0 })
+    expect((await flows.list()).runs).toMatchObject([{ id: 'stuck', state: 'failed' }])
+    expect(await flows.cancel('stuck')).toBe(true)
+    expect(await flows.counts()).toMatchObject({ failed: 0, cancelled: 1 })
+    await worker.idle()
+    await flows.sweep({ keepMs: 0 })
+    expect((await flows.list()).runs).toEqual([])
+  })
+
+  test("redact('*') rejects after its work while runs about the tag remain", async () => {
+    const { log, define } = await setUp(open)
+    const flows = define({ echo })
+    const tags = ['customer:4']
+    await log.append('users', { tags, data: 'lotte' })
+    await flows.start('echo', 'r', 'lotte', { tags })
+    const redact = (): Promise<unknown> => log.redact('*', { match: { tags }, reason: 'asked' })
+    await expect(redact()).rejects.toThrow("the journal 'workflows' still has runs")
+    expect((await log.seek('users', 'start'))!.redacted).toBeDefined()
+    await flows.erase('customer:4')
+    expect(await redact()).toMatchObject({ count: 0 })
+  })
+
   test('a trim leaves the journal alone', async () => {
     const { log, deploy } = await setUp(open)
     const { flows, pass } = await deploy({ awaitPayment })
@@ -90,7 +118,7 @@ export function testUpkeep(open: OpenLog): void {
     await log.cursor('workflows', 'keeper').delete()
     await log.trim('workflows', { before: new Date('2027-01-01') })
     await pass(60 * minute)
-    expect((await flows.failed()).runs).toMatchObject([
+    expect((await flows.list({ state: 'failed' })).runs).toMatchObject([
       { id: 'r', error: { message: expect.stringContaining('A trim') } },
     ])
     await expect(flows.retry('r')).rejects.toThrow('cannot be retried')
@@ -147,7 +175,7 @@ export function testUpkeep(open: OpenLog): void {
     await worker.idle()
     expect(await flows.erase(person)).toBe(4)
     expect(await everythingIn(log)).not.toContain('lotte')
-    expect((await flows.waiting()).runs).toMatchObject([{ id: 'other' }])
+    expect((await flows.list({ state: 'waiting' })).runs).toMatchObject([{ id: 'other' }])
   })
 
   test('erase follows the value and the error of a child to its ancestors, also after the child is gone', async () => {
@@ -233,7 +261,11 @@ export function testUpkeep(open: OpenLog): void {
   test('erase finds a child whose parent is gone', async () => {
     const { log, deploy } = await setUp(open)
     const rest = (run: Run): Promise<unknown> =>
-      run.sleep('rest', day).catch(() => run.sleep('clean up', day))
+      run
+        .sleep('rest', day)
+        .catch(() =>
+          run.step('clean up', () => fail('busy'), { shielded: true, retryDelayMs: day }),
+        )
     const parent = async (run: Run): Promise<void> => {
       const { data } = await run.waitFor('paid', { tags: ['order:1'] })
       await Promise.race([run.child('rest', 'rest', data), run.sleep('patience', minute)])

@@ -56,9 +56,14 @@ async function play(story: Story, { goethe, log, clock }: Context): Promise<unkn
   const runs = goethe.workflowRuns(log)
   const effects: string[] = []
   let worker: Worker | undefined
+  let wasHeld = false
+  function onError(error: unknown): void {
+    if (String(error).includes(' is held.')) wasHeld = true
+    else console.error(error)
+  }
   async function release(job: Workflow, children?: Definitions) {
     await worker?.close()
-    const options = { strict: true, watch: ['signals'], onFailure: () => undefined }
+    const options = { strict: true, watch: ['signals'], onError, onFailure: () => undefined }
     const flows = goethe.workflows(log, { job, ...children }, options)
     worker = await flows.work()
     return flows
@@ -93,6 +98,7 @@ async function play(story: Story, { goethe, log, clock }: Context): Promise<unkn
   return {
     end: error?.name === 'Stopped' ? 'stopped' : state,
     effects,
+    ...(wasHeld ? { wasHeld } : {}),
     ...(events.length > 0 && { events }),
   }
 }

@@ -3,6 +3,8 @@ import type { Program } from '../program.js'
 import { cleanUp, decline, once, scenario, shielded, wait } from './scenario.js'
 import { dayMs, hourMs } from './support.js'
 
+const pastIsFixed = 'A worker executes nothing of a run whose past its code changes.'
+
 export const workflows: Program[] = [
   {
     title: 'an order retries its charge, sleeps and ships',
@@ -343,8 +345,14 @@ export const workflows: Program[] = [
       await pass()
       await cancel()
     }),
-    gives: { end: 'cancelled', effects: ['mail'] },
-    warns: ['GOETHE_WAIT_NOT_REACHED'],
+    gives: { end: 'cancelled', effects: [], wasHeld: true },
+    difference: {
+      reason: pastIsFixed,
+      released: {
+        gives: { end: 'cancelled', effects: ['mail'] },
+        warns: ['GOETHE_WAIT_NOT_REACHED'],
+      },
+    },
   },
   addedBeforeTry('an approval', async (run) => {
     const answer = await run.waitFor('approval', { tags: ['order:17'] })
@@ -359,7 +367,7 @@ export const workflows: Program[] = [
 /** The run skips its refund, so a person must learn of it. */
 function addedBeforeTry(what: string, isAllowed: (run: Run) => Promise<boolean>): Program {
   return {
-    title: `a cancelled order warns of its refund after a release has added ${what} before its try`,
+    title: `a cancelled order is reported after a release has added ${what} before its try`,
     ...scenario(async ({ start, release, pass, cancel, retry, effect }) => {
       const order = (asks: boolean) => async (run: Run) => {
         await run.step('charge', effect('charge'))
@@ -374,7 +382,13 @@ function addedBeforeTry(what: string, isAllowed: (run: Run) => Promise<boolean>)
       await release(order(false))
       await retry()
     }),
-    gives: { end: 'cancelled', effects: ['charge'] },
-    warns: ['GOETHE_WAIT_NOT_REACHED'],
+    gives: { end: 'cancelled', effects: ['charge'], wasHeld: true },
+    difference: {
+      reason: pastIsFixed,
+      released: {
+        gives: { end: 'cancelled', effects: ['charge'] },
+        warns: ['GOETHE_WAIT_NOT_REACHED'],
+      },
+    },
   }
 }

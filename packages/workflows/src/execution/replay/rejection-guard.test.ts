@@ -18,10 +18,12 @@ test("a helper that is never awaited leaves no unhandled rejection, but the func
   ).deploy({
     async trip(run) {
       void run.sleep('wrong#name', day).then(String)
-      void run.sleep('hotel', day).finally((): unknown => run.step('release', () => 1))
+      void run
+        .sleep('hotel', day)
+        .finally((): unknown => run.step('release', () => 1, { shielded: true }))
       await run.sleep('paid', day).catch(() => void Promise.reject(own))
-      await run.step('one', () => 1)
-      await run.step('two', () => 2)
+      await run.step('one', () => 1, { shielded: true })
+      await run.step('two', () => 2, { shielded: true })
     },
   })
   await flows.start('trip', 'r')

@@ -1,0 +1,43 @@
+/**
+ * An error can win a race, and a retry takes that winner away. If the run had acted on it, no loser may win instead.
+ * A path shows neither `Promise.race` nor `Promise.all`, so dry runs with the stored outcomes tell the two apart.
+ */
+import type { Rewind } from '../../journal/rewind.js'
+import type { RunState } from '../../journal/run-state.js'
+import type { Turn } from './path.js'
+import type { Replay } from './replay.js'
+
+/** Looks at the turns from this index on. Returns the name of an operation that would now win a race that it had lost. */
+export async function promotedLoser(
+  { rewinds }: RunState,
+  replay: Replay,
+  from: number,
+): Promise<string | undefined> {
+  for (const rewind of rewinds.filter(({ hasActed }) => hasActed))
+    for (const turn of replay.path.turns.slice(from))
+      if (await isPromoted(replay, rewind, turn)) return turn.cause!.name
+  return undefined
+}
+
+/** True if the turn does something new that the errors of other branches had prevented, and that does not need their retry. */
+async function isPromoted(replay: Replay, rewind: Rewind, turn: Turn): Promise<boolean> {
+  const { undone, later } = rewind
+  const added = turn.began.flatMap(({ name }) => (later.includes(name) ? [] : name))
+  const returns = turn.isLast && !replay.hasThrown
+  if (turn.recorded !== undefined || !turn.cause || (added.length === 0 && !returns)) return false
+  const own = new Map<string, Turn>()
+  for (let link = turn; link.cause; link = link.cause.turn) own.set(link.cause.name, link)
+  const isOtherRetry = (name: string): boolean => undone.has(name) && !own.has(name)
+  if (![...undone].some((name) => isOtherRetry(name) && replay.hasReached(name))) return false
+  const others = replay.path.turns
+    .slice(1, turn.index + 1)
+    .filter(({ cause }) => !isOtherRetry(cause!.name))
+  const does = (dryRun: Replay): string[] => [
+    ...added.filter((name) => dryRun.hasReached(name)),
+    ...(returns && dryRun.ending && !dryRun.hasThrown ? [''] : []),
+  ]
+  const former = rewind.outcomes.map((outcome) => own.get(outcome.name) ?? { outcome })
+  const withErrors = does(await replay.retrace([...former, ...others], { goesPastEnd: true }))
+  if (withErrors.length === added.length + Number(returns)) return false
+  return does(await replay.retrace(others)).some((name) => !withErrors.includes(name))
+}
