@@ -284,13 +284,23 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     await button('Retry all of book').click()
     await page.getByText('After the failure, 1 run ran release.').waitFor()
     await assertNoBarriers()
-    await button('Retry 2 runs').click()
+    await button('Retry 3 runs').click()
     await page.getByText('Failed 2', { exact: true }).waitFor()
-    await button('Retry all of book').click()
-    await page.getByLabel('Retry such runs too').check()
-    await button('Retry 1 run').click()
-    await page.getByText('Failed 1', { exact: true }).waitFor()
-    await expect.poll(listed).toEqual(['other'])
+    await expect.poll(async () => (await listed()).sort()).toEqual(['held', 'other'])
+  })
+
+  test('lists a held run, and shows how the code differs', async () => {
+    await work({ egmont: 'collect' }, 'releases')
+    const collect = (run: Run) => run.step('audit', () => true)
+    const options = { topic: 'releases', watch: ['payments'], onError: () => undefined }
+    await using worker = await workflows(log, { collect }, options).work()
+    await log.append('payments', { type: 'Paid', tags: ['egmont'] })
+    await worker.idle()
+    await logIn('admin', 'workflows?topic=releases')
+    await link('Held').click()
+    await link('egmont').click()
+    await page.getByText("the run began 'paid', but the code begins 'audit'").first().waitFor()
+    await assertNoBarriers()
   })
 
   test('says which right is missing', async () => {
@@ -303,12 +313,10 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     await page.getByText('To see runs, you need the permission read').waitFor()
   })
 
-  test('offers to force a retry that has stopped', async () => {
+  test('offers to force the retry of a run that has gone on after its error', async () => {
     await work({ letter: 'notify' })
     hasPaper = true
     const flows = workflows(log, definitions)
-    await flows.retry('letter')
-    await work()
     await logIn('admin', 'workflows')
     await link('letter').click()
     await button('Retry').click()

@@ -211,6 +211,14 @@ spec:
           annotations:
             summary: A run of a workflow in {{ $labels.job }} has failed during the last hour.
             action: Run `goethe workflows --state failed`. Remove the cause, and retry the runs.
+        - alert: GoetheWorkflowHeld
+          expr: max by (namespace, job, journal) (goethe_workflow_held_runs) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: A run of a workflow in {{ $labels.job }} is held, because the code of its workers does not fit it.
+            action: Run `goethe workflows --held`, with `--topic` for another journal. Roll the release back, or guard its change with `run.patched`.
         - alert: GoetheWorkflowOwesUndo
           expr: max by (namespace, job, journal) (goethe_workflow_owing_runs) > 0
           for: 1m

@@ -120,7 +120,7 @@ function useWorkflowRows(): JSX.Element[] {
       </li>,
     ]
   }
-  return failures.map(({ topic, count, isPartial, owing }) => {
+  return failures.map(({ topic, count, isPartial, owing, held }) => {
     const href = linkTo(['workflows'], { topic, state: 'failed' })
     return (
       <li key={`runs of ${topic}`}>
@@ -132,6 +132,12 @@ function useWorkflowRows(): JSX.Element[] {
             <a href={linkTo(['workflows'], { topic, state: 'owing' })} class="badge failed">
               {owing.isPartial && 'At least '}
               {plural(owing.failed, 'stopped run')} with undos left
+            </a>
+          )}
+          {held.running > 0 && (
+            <a href={linkTo(['workflows'], { topic, state: 'held' })} class="badge failed">
+              {held.isPartial && 'At least '}
+              {plural(held.running, 'held run')}
             </a>
           )}
           {count > 0 && (

@@ -1,4 +1,4 @@
-/** Counts the runs that have failed lately. Nobody can discard a failed run, so older ones would be trouble for days. A debt counts at any age. */
+/** Counts the runs that have failed lately. Nobody can discard a failed run, so older ones would be trouble for days. Debts and held runs count at any age. */
 import type { RunCounts } from '@goethe/workflows'
 import { useAnswer } from '../parts/use-answer.js'
 import { journals, runsOf } from './journals.js'
@@ -9,26 +9,31 @@ export interface RecentFailures {
   /** True if more runs may have failed than one page has. */
   readonly isPartial: boolean
   readonly owing: RunCounts
+  readonly held: RunCounts
 }
 
 const dayMs = 86_400_000
 /** A page of runs costs more than the other lists, so it is asked for less often. */
 const refreshMs = 60_000
 
-/** The journals in which runs have failed during the last day, or owe undos. */
+/** The journals in which runs have failed during the last day, owe undos, or are held. */
 export function useRecentFailures(): { failures: RecentFailures[]; problem: string | undefined } {
   const topics = journals.use() ?? []
   const { result = [], problem } = useAnswer(
     topics.length === 0 ? undefined : JSON.stringify(topics),
     { load: () => Promise.all(topics.map(countFailures)), everyMs: refreshMs },
   )
-  return { failures: result.filter(({ count, owing }) => count > 0 || owing.failed > 0), problem }
+  return {
+    failures: result.filter(({ count, owing, held }) => count + owing.failed + held.running > 0),
+    problem,
+  }
 }
 
 async function countFailures(topic: string): Promise<RecentFailures> {
   const journal = await runsOf(topic)
   const { runs, next } = await journal.list({ state: 'failed' })
   const owing = await journal.counts({ owing: true })
+  const held = await journal.counts({ held: true })
   const count = runs.filter(({ endedAt }) => Date.now() - Number(endedAt) < dayMs).length
-  return { topic, count, owing, isPartial: next !== undefined && count === runs.length }
+  return { topic, count, owing, held, isPartial: next !== undefined && count === runs.length }
 }

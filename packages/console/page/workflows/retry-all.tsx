@@ -24,7 +24,9 @@ interface DialogProps {
 
 interface FailedRuns {
   /** The oldest failure comes first. */
-  readonly runs: { id: string; hasCleanedUp: boolean }[]
+  readonly ids: string[]
+  /** The runs that have gone on after their failures. */
+  cleaned: number
   /** The operations that these runs ran after their failures, without counters. */
   readonly cleanUps: Set<string>
   children: number
@@ -68,49 +70,33 @@ export function RetryAll({ topic, tag, runs, onChange }: RetryAllProps): JSX.Ele
 /** It lists the runs first, so that one which fails again is not retried twice. */
 function RetryAllDialog(props: DialogProps): JSX.Element {
   const { topic, workflow, onClose } = props
-  const [withCleaned, setWithCleaned] = useState(false)
   const [done, setDone] = useState(0)
   const { result, problem } = useAnswer(workflow, {
     load: (_, { signal }) => failedRuns(props, signal),
   })
-  const { runs = [], cleanUps = [], children = 0, undone = 0 } = result ?? {}
-  const cleaned = runs.filter(({ hasCleanedUp }) => hasCleanedUp)
-  const chosen = runs.filter(({ hasCleanedUp }) => withCleaned || !hasCleanedUp)
+  const { ids = [], cleaned = 0, cleanUps = [], children = 0, undone = 0 } = result ?? {}
   const isOpen = useRef(true)
   useEffect(() => () => (isOpen.current = false), [])
   async function retry(): Promise<void> {
     const journal = await runsOf(topic)
-    for (let at = done; at < chosen.length && isOpen.current; setDone(++at))
-      await journal.retry(chosen[at]!.id).catch(unlessRemoved)
+    for (let at = done; at < ids.length && isOpen.current; setDone(++at))
+      await journal.retry(ids[at]!).catch(unlessRefused)
   }
   return (
     <Dialog
       title={`Retry the failed runs of ${workflow}?`}
-      action={result ? `Retry ${plural(chosen.length, 'run')}` : 'Searching…'}
-      isReady={chosen.length > 0}
+      action={result ? `Retry ${plural(ids.length, 'run')}` : 'Searching…'}
+      isReady={ids.length > 0}
       onAction={retry}
       onClose={onClose}
     >
       <p>A worker continues each run at the operation that failed. All other results stay.</p>
-      {cleaned.length > 0 && (
-        <>
-          <p class="notice">
-            After the failure, {plural(cleaned.length, 'run')} ran{' '}
-            <b class="name">{[...cleanUps].slice(0, namedOperationsMax).join(', ')}</b>. A retry
-            does not undo that.
-          </p>
-          <label class="choice">
-            <input
-              type="checkbox"
-              checked={withCleaned}
-              disabled={done > 0}
-              onChange={({ currentTarget }) => {
-                setWithCleaned(currentTarget.checked)
-              }}
-            />
-            Retry such runs too
-          </label>
-        </>
+      {cleaned > 0 && (
+        <p class="notice">
+          After the failure, {plural(cleaned, 'run')} ran{' '}
+          <b class="name">{[...cleanUps].slice(0, namedOperationsMax).join(', ')}</b>. Such a run
+          may stay failed or stop, until you force it on its own page.
+        </p>
       )}
       {children > 0 && (
         <p>
@@ -129,7 +115,7 @@ async function failedRuns(
   signal?: AbortSignal,
 ): Promise<FailedRuns> {
   const journal = await runsOf(topic)
-  const found: FailedRuns = { runs: [], cleanUps: new Set(), children: 0, undone: 0 }
+  const found: FailedRuns = { ids: [], cleaned: 0, cleanUps: new Set(), children: 0, undone: 0 }
   let after: string | undefined
   do {
     const page = await journal.list({ state: 'failed', workflow, tag, after })
@@ -138,7 +124,8 @@ async function failedRuns(
       if (run?.isUndone) found.undone++
       else if (run?.parent !== undefined && !run.isUndoing) found.children++
       else if (run !== undefined && !run.isErased) {
-        found.runs.unshift({ id: run.id, hasCleanedUp: run.afterFailure !== undefined })
+        found.ids.unshift(run.id)
+        if (run.afterFailure !== undefined) found.cleaned++
         for (const { name } of run.afterFailure ?? [])
           found.cleanUps.add(name.replace(/~\d+$/u, ''))
       }
@@ -151,4 +138,9 @@ async function failedRuns(
 /** A sweep may remove a run after the list has found it. */
 function unlessRemoved(error: Error): undefined {
   if (error.name !== 'UnknownRunError') throw error
+}
+
+/** A run that needs `force` stays in the list. */
+function unlessRefused(error: Error): undefined {
+  if (error.name !== 'ArgumentError') unlessRemoved(error)
 }

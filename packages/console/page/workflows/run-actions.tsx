@@ -27,7 +27,7 @@ interface RetryDialogProps extends ActionDialogProps {
   readonly run: RunDescription
 }
 
-/** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run that owes undos gets both. */
+/** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both. */
 export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Element {
   const [asked, setAsked] = useState<'Cancel' | 'Retry'>()
   const canRetry =
@@ -64,7 +64,7 @@ export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Eleme
           {action}
         </button>
       )}
-      {run.isOwing && !run.isUndoing && (
+      {run.error?.name === 'Stopped' && !run.isUndoing && (
         <button
           type="button"
           class="dangerous"
@@ -99,7 +99,8 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
     >
       <p>
         A worker aborts the steps, waits and children of <b class="name">{id}</b>, and lets its
-        function clean up. It then runs the undos. A cancelled run cannot be retried.
+        function clean up, unless the run is stopped. It then runs the undos. A cancelled run cannot
+        be retried.
       </p>
       <label class="choice">
         <input
@@ -119,9 +120,11 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
   const { parent, error } = run
   // A parent cannot skip the undo of its child, so its error names no operation.
   const mayForce =
-    error?.['reason'] === 'unfinishedUndo'
-      ? error['operation'] !== undefined
-      : error?.message.includes("with 'force'")
+    error?.name !== 'Stopped'
+      ? run.afterFailure !== undefined
+      : error['reason'] === 'unfinishedUndo'
+        ? error['operation'] !== undefined
+        : error.message.includes("with 'force'")
   const [force, setForce] = useState(false)
   return (
     <Dialog
@@ -137,7 +140,7 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
         stay.
       </p>
       <Aftermath topic={topic} run={run} />
-      {error?.name === 'Stopped' && mayForce && (
+      {mayForce && (
         <label class="choice">
           <input
             type="checkbox"
@@ -146,11 +149,7 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
               setForce(currentTarget.checked)
             }}
           />
-          {run.isUndoing
-            ? 'Force it: skip the undo or the child that the error names'
-            : error['reason'] === 'unfinishedCleanUp'
-              ? 'Force it: end the run without the rest of its clean-up'
-              : 'Force it: give each call the outcome that is stored under its name'}
+          Force it: {forceTextOf(run)}
         </label>
       )}
       {parent !== undefined && (
@@ -161,4 +160,12 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
       )}
     </Dialog>
   )
+}
+
+function forceTextOf({ error, isUndoing }: RunDescription): string {
+  if (isUndoing) return 'skip the undo or the child that the error names'
+  if (error?.name !== 'Stopped') return 'go on, because that work has undone nothing'
+  return error['reason'] === 'unfinishedCleanUp'
+    ? 'end the run without the rest of its clean-up'
+    : 'overrule the stop, as its error describes'
 }

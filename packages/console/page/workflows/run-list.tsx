@@ -19,7 +19,8 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
   const { workflow, tag, after } = query
   const tab = tabs.find((one) => one === query['state'])
   const owing = tab === 'owing'
-  const state = owing ? undefined : tab
+  const held = tab === 'held'
+  const state = owing || held ? undefined : tab
   const linkWith = (changes: typeof query | Record<string, undefined>): string =>
     linkTo(['workflows'], { ...query, after: undefined, ...changes })
   const counts = useCounts(topic, workflow)
@@ -27,7 +28,7 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
   const { result, problem, reload } = useAnswer(
     JSON.stringify([topic, tab, workflow, tag, after]),
     {
-      load: async () => (await runsOf(topic)).list({ state, owing, workflow, tag, after }),
+      load: async () => (await runsOf(topic)).list({ state, owing, held, workflow, tag, after }),
       // A search may load a thousand runs, so it does not repeat itself.
       everyMs: workflow === undefined ? refreshMs : undefined,
     },
@@ -59,7 +60,7 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
       {result?.runs.length === 0 && (
         <Empty>
           {result.next === undefined
-            ? `There are no ${after === undefined ? '' : 'more '}${state ?? ''} runs${workflow ? ` of ${workflow}` : ''}${owing ? ' that are stopped and owe undos' : ''}.`
+            ? `There are no ${after === undefined ? '' : 'more '}${held ? 'held' : (state ?? '')} runs${workflow ? ` of ${workflow}` : ''}${owing ? ' that are stopped and owe undos' : ''}.`
             : 'The search has found no such run so far.'}
         </Empty>
       )}
@@ -185,7 +186,15 @@ function RunTable({
   )
 }
 
-function summaryOf({ error, waits, endedAt, result, progress }: RunStatus): string | undefined {
+function summaryOf({
+  heldBecause,
+  error,
+  waits,
+  endedAt,
+  result,
+  progress,
+}: RunStatus): string | undefined {
+  if (heldBecause !== undefined) return heldBecause
   if (error !== undefined) return errorText(error)
   if (waits.length > 0) return waits.map((wait) => `${wait.name}: ${waitText(wait)}`).join('; ')
   return readableJson(endedAt === undefined ? progress : result)?.slice(0, 300)

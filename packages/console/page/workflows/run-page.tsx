@@ -64,6 +64,7 @@ function RunDetails({ topic, run }: { topic: string; run: RunDescription }): JSX
         <Fact name="Tags">{tags.join(' ')}</Fact>
       </dl>
       {error && <ErrorChain error={error} isFailure={run.state === 'failed'} />}
+      {run.heldBecause !== undefined && <p class="warning name">{run.heldBecause}.</p>}
       <Aftermath topic={topic} run={run} />
       {run.isCancelIgnored && (
         <p class="notice">

@@ -9,6 +9,7 @@ type State =
   | RunStateName
   | RowState
   | RunUndo['state']
+  | 'held'
   | 'undoing'
   | 'owes undos'
   | 'failed and undone'
@@ -36,6 +37,7 @@ const tones: Record<State, string> = {
   undoing: 'caution',
   undone: 'active',
   skipped: 'redacted',
+  held: 'failed',
   'owes undos': 'failed',
   'failed and undone': 'failed',
 }
@@ -46,6 +48,7 @@ export function StateBadge({ state }: { state: State }): JSX.Element {
 
 /** 'Running' must not claim work that nobody does. */
 export function shownStateOf(run: RunStatus, standstill: Standstill | undefined): State {
+  if (run.heldBecause !== undefined) return 'held'
   if (run.isOwing) return 'owes undos'
   if (run.isUndoing) return 'undoing'
   if (run.isUndone && run.state === 'failed') return 'failed and undone'

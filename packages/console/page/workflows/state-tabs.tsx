@@ -6,16 +6,18 @@ import { type Answer, useAnswer } from '../parts/use-answer.js'
 import { runsOf } from './journals.js'
 import { capitalized } from './run-parts.js'
 
-/** The runs that owe undos are also among the failed ones. */
-type Tab = RunStateName | 'owing'
+/** The runs that owe undos are also among the failed ones, and the held runs among the running ones. */
+type Tab = RunStateName | 'owing' | 'held'
 
 interface TabCounts {
   readonly all: RunCounts
   readonly owing: RunCounts
+  readonly held: RunCounts
 }
 
 export const tabs: readonly Tab[] = [
   'running',
+  'held',
   'waiting',
   'failed',
   'owing',
@@ -35,8 +37,9 @@ export function useCounts(topic: string, workflow: string | undefined): Answer<T
       const beganMs = performance.now()
       const all = await runs.counts({ workflow })
       const owing = await runs.counts({ workflow, owing: true })
+      const held = await runs.counts({ workflow, held: true })
       setTookMs(performance.now() - beganMs)
-      return { all, owing }
+      return { all, owing, held }
     },
     everyMs: Math.max(refreshMs, tookMs * pausePerCountMs),
   })
@@ -56,25 +59,18 @@ export function StateTabs({ chosen, counts, linkOf }: StateTabsProps): JSX.Eleme
           <a href={linkOf(tab)} aria-current={tab === chosen ? 'page' : undefined}>
             {tab === 'owing' ? 'Owes undos' : capitalized(tab ?? 'all')}
           </a>{' '}
-          {tab &&
-            counts &&
-            (tab === 'owing' ? (
-              <Count counts={counts.owing} state="failed" />
-            ) : (
-              <Count counts={counts.all} state={tab} />
-            ))}
+          {tab && counts && <Count counts={counts} tab={tab} />}
         </span>
       ))}
     </nav>
   )
 }
 
-function Count({ counts, state }: { counts: RunCounts; state: RunStateName }): JSX.Element {
-  return (
-    <span class={state === 'failed' && counts.failed > 0 ? 'bad' : 'quiet'}>
-      {textOf(counts, state)}
-    </span>
-  )
+function Count({ counts, tab }: { counts: TabCounts; tab: Tab }): JSX.Element {
+  const own = tab === 'owing' || tab === 'held' ? counts[tab] : counts.all
+  const state = tab === 'owing' ? 'failed' : tab === 'held' ? 'running' : tab
+  const isBad = (state === 'failed' || tab === 'held') && own[state] > 0
+  return <span class={isBad ? 'bad' : 'quiet'}>{textOf(own, state)}</span>
 }
 
 function textOf(counts: RunCounts, state: RunStateName): string {

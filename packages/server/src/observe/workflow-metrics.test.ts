@@ -25,6 +25,7 @@ test('failed runs count until their retry, and only callers with the right see t
     'goethe_workflow_failed_runs{journal=""} 2',
     'goethe_workflow_last_failure_seconds{journal=""} 1767225601',
     'goethe_workflow_owing_runs{journal=""} 0',
+    'goethe_workflow_held_runs{journal=""} 0',
   ])
   await workflowRuns(log, { topic: 'mails' }).retry('r')
   expect(await scrape(true)).toEqual([
@@ -34,6 +35,8 @@ test('failed runs count until their retry, and only callers with the right see t
     'goethe_workflow_last_failure_seconds{journal="orders"} 1767225600',
     'goethe_workflow_owing_runs{journal="mails"} 0',
     'goethe_workflow_owing_runs{journal="orders"} 0',
+    'goethe_workflow_held_runs{journal="mails"} 0',
+    'goethe_workflow_held_runs{journal="orders"} 0',
   ])
 })
 
@@ -59,4 +62,21 @@ test('a failed refund counts as owed until an operator acts, and an undone run d
   expect(await scrape(false)).toEqual(['{journal=""} 2'])
   await workflowRuns(log, { topic: 'books' }).retry('frozen', { force: true })
   expect(await scrape(true)).toEqual(['{journal="books"} 0', '{journal="tickets"} 1'])
+})
+
+test('a run counts as held while the code of the workers does not fit it', async () => {
+  const clock = manualClock()
+  await using log = await memoryLog({ clock })
+  const list = new WorkList(() => log, clock)
+  const counts: unknown[] = []
+  for (const name of ['rest', 'renamed', 'rest']) {
+    const flows = workflows(log, { order: (run) => run.sleep(name, 1000) }, { onError() {} })
+    await using worker = await flows.work()
+    await flows.start('order', 'r')
+    clock.advance(60_000)
+    await worker.idle()
+    const text = await workMetrics(await list.get(), () => true)
+    counts.push(/(?<=^goethe_workflow_held_runs\S+ ).*/mu.exec(text)?.[0])
+  }
+  expect(counts).toEqual(['0', '1', '0'])
 })

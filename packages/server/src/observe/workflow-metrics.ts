@@ -1,4 +1,4 @@
-/** The failed runs of workflows. No cursor counts them, so the server reads them from their journals. */
+/** The failed and the held runs of workflows. No cursor counts them, so the server reads them from their journals. */
 import type { BasicLogApi, CursorDescription } from '@goethe/core'
 import { Gauge, type Registry } from 'prom-client'
 
@@ -7,6 +7,8 @@ export interface JournalFailures {
   readonly count: number
   /** The runs that are stopped, and have undos left. */
   readonly owing: number
+  /** The runs that the code of the workers does not fit. */
+  readonly held: number
   readonly lastAt: Date | undefined
 }
 
@@ -28,7 +30,8 @@ export async function failuresOfJournals(
       const { failed } = await runs.counts({ state: 'failed' })
       const newest = failed === 0 ? undefined : await runs.list({ state: 'failed', limit: 1 })
       const { failed: owing } = await runs.counts({ owing: true })
-      failures.push({ topic, count: failed, owing, lastAt: newest?.runs[0]?.endedAt })
+      const { running: held } = await runs.counts({ held: true })
+      failures.push({ topic, count: failed, owing, held, lastAt: newest?.runs[0]?.endedAt })
     } catch {
       // Anybody may give a cursor that name. A topic that is no journal must not hide the other metrics.
     }
@@ -56,11 +59,16 @@ export function addWorkflowMetrics(
     'goethe_workflow_owing_runs',
     'Runs of a journal that are stopped and still owe an undo; at most 1,000.',
   )
+  const held = gauge(
+    'goethe_workflow_held_runs',
+    'Runs of a journal that are held, because the code of the workers does not fit them; at most 1,000.',
+  )
   const secondsOf = ({ lastAt }: JournalFailures): number => (lastAt?.getTime() ?? 0) / 1000
   // The newest time of a shared series must come last.
   for (const journal of journals.toSorted((one, other) => secondsOf(one) - secondsOf(other))) {
     failed.labels(labelOf(journal.topic)).inc(journal.count)
     owing.labels(labelOf(journal.topic)).inc(journal.owing)
+    held.labels(labelOf(journal.topic)).inc(journal.held)
     last.labels(labelOf(journal.topic)).set(secondsOf(journal))
   }
 }
