@@ -15,6 +15,12 @@ export interface Host {
   readonly judge: Judge
   readonly release: number
   readonly isStrict: boolean
+  /** True if the code guards its edits with `run.patched`. */
+  readonly isPatched: boolean
+  /** False if no release may hold a run. */
+  readonly mayMisfit: boolean
+  /** Its workers let a cancelled run go on, and start a cancelled child anew. */
+  readonly hasEarlierRelease: boolean
   readonly declined: ReadonlySet<string>
   /** A dead process reaches nobody. */
   isDead: boolean
@@ -55,7 +61,7 @@ class Performance {
     const [run, call, round] = [this.#run, this.#call, this.#round]
     const { name, item, isPassedByMove } = task
     const each = (part: Task): Promise<unknown> => this.of(part)
-    if (task.releases?.includes(this.#host.release) === false) return undefined
+    if (task.releases?.includes(this.#release) === false) return undefined
     switch (task.kind) {
       case 'pay':
         return this.#pay(name, item, task)
@@ -68,8 +74,8 @@ class Performance {
       case 'wait':
       case 'instalments':
         for (const number of task.kind === 'wait' ? [1] : [1, 2]) {
-          const { data } = await call.watch(run.waitFor(name, { tags: [item] }))
-          call.compare(data, `${item} #${number}`)
+          const { data } = await call.watch(run.waitFor(name, { tags: [`${round}:${item}`] }))
+          call.compare(data, `${round}:${item} #${number}`)
         }
         return undefined
       case 'child': {
@@ -125,6 +131,14 @@ class Performance {
     }
   }
 
+  /** The release whose edits the run follows. */
+  get #release(): number {
+    let { release } = this.#host
+    while (this.#host.isPatched && release > 0 && !this.#run.patched(`release-${release}`))
+      release--
+    return release
+  }
+
   async #inTurn(tasks: Iterable<Task>): Promise<void> {
     for (const task of tasks) await this.of(task)
   }
@@ -148,12 +162,11 @@ class Performance {
       if (host.isDead) throw new Error('The process is dead')
       const isDeclined = host.declined.has(ownItem) || (trouble === 'busy' && attempt === 1)
       judge.findings.trace.push(`  step ${key} for ${item}${isDeclined ? ' is declined' : ''}`)
-      // A cancellation waits for added steps too, because they lead back to the run's place.
-      judge.checkStep(call, item, {
-        mayIgnoreCancellation: shielded ?? how.isPassedByMove ?? releases !== undefined,
-      })
-      if (host.isStrict && call.hasGotCancellation && !shielded)
-        judge.findings.add('ignored cancellation', `a strict run began the step for ${item}`)
+      // Under an earlier release, a cancellation waits for added steps, because they lead back to the run's place.
+      const isAdded = host.hasEarlierRelease && (how.isPassedByMove ?? releases !== undefined)
+      judge.checkStep(call, item, { mayIgnoreCancellation: shielded ?? isAdded })
+      if ((host.isStrict || !host.hasEarlierRelease) && call.hasGotCancellation && !shielded)
+        judge.findings.add('ignored cancellation', `a cancelled run began the step for ${item}`)
       if (decision) judge.checkWinner(decision.race, decision.winner)
       const receipt = isDeclined ? undefined : judge.bank.pay(key, item, call.runId)
       if (receipt && how.refunds) judge.bank.refund(`${this.#round}:${how.refunds}`)

@@ -3,13 +3,15 @@ import type { Findings } from './findings.js'
 
 export class Bank {
   readonly #findings: Findings
+  readonly #restartsChildren: boolean
   readonly #itemsByKey = new Map<string, string>()
   readonly #payments = new Map<string, { key: string; runId: string }>()
   readonly #refunded = new Set<string>()
   readonly #cleanedUp = new Set<string>()
 
-  constructor(findings: Findings) {
+  constructor(findings: Findings, restartsChildren: boolean) {
     this.#findings = findings
+    this.#restartsChildren = restartsChildren
   }
 
   /** Pays unless it knows the key. Its receipt is the item that was paid with this key. */
@@ -44,10 +46,10 @@ export class Bank {
   }
 
   noteCleanUp(runId: string): void {
-    this.#cleanedUp.add(runId)
+    if (this.#restartsChildren) this.#cleanedUp.add(runId)
   }
 
-  /** A cancelled child that has cleaned up starts anew, and so do its own children. */
+  /** Under an earlier release, a cancelled child that has cleaned up starts anew, and so do its own children. */
   mayRepeat(earlierRunId: string, runId: string): boolean {
     const isWithin = (id: string, ancestor: string): boolean =>
       ['/', '@'].some((joint) => (id + joint).startsWith(ancestor + joint))

@@ -1,12 +1,16 @@
-/** One life of the application's processes, on one log in memory. */
+/** One life of the application's processes, on one log. */
 import { allIdle } from '@goethe/core/testing'
 import type { Definitions, Run, Worker, Workflows, workflows } from '@goethe/workflows'
-import type { Machine } from '../../packages/workflows/tests-support/memory-image.js'
 import { type Host, type Input, perform } from './application.js'
+import type { Copy, Machine } from './machines.js'
 
 export interface Library {
   readonly define: typeof workflows
   readonly isPresent: boolean
+}
+
+export function hasEarlierRelease(libraries: readonly Library[]): boolean {
+  return libraries.some(({ isPresent }) => !isPresent)
 }
 
 function performing(host: Host): Definitions {
@@ -23,14 +27,16 @@ export class Deployment {
   constructor(
     machine: Machine,
     libraries: readonly Library[],
-    host: Omit<Host, 'isDead'>,
+    host: Omit<Host, 'isDead' | 'hasEarlierRelease'>,
     definitionsOf: (host: Host) => Definitions = performing,
   ) {
     this.machine = machine
-    this.#host = { isDead: false, ...host }
+    this.#host = { isDead: false, hasEarlierRelease: hasEarlierRelease(libraries), ...host }
     const onError = (error: unknown): void => {
       if (this.#host.isDead || String(error).includes('leaves such runs to other workers')) return
-      host.judge.findings.add('error', String((error as Error).stack))
+      if (!String(error).includes(' is held.'))
+        host.judge.findings.add('error', String((error as Error).stack))
+      else if (!host.mayMisfit) host.judge.findings.add('needless stop', String(error))
     }
     this.flows = libraries.map(({ define }) =>
       define(machine.log, definitionsOf(this.#host), {
@@ -64,6 +70,13 @@ export class Deployment {
       )
       this.#host.judge.findings.trace.push(`${event.tags[0]} ${event.type} ${data}`)
     }
+  }
+
+  /** Kills the processes, and opens the log as it is in the copy. */
+  async restart(copy: Copy = this.machine.copy()): Promise<Machine> {
+    const time = this.machine.clock.now() + 1_000_000n
+    await Promise.all([copy.taken, this.kill()])
+    return copy.boot(time)
   }
 
   kill(): Promise<void> {

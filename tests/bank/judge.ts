@@ -52,9 +52,9 @@ export class Judge {
   readonly #requests = new Map<string, number>()
   readonly #goneOn = new Set<string>()
 
-  constructor(findings: Findings) {
+  constructor(findings: Findings, hasEarlierRelease = false) {
     this.findings = findings
-    this.bank = new Bank(findings)
+    this.bank = new Bank(findings, hasEarlierRelease)
   }
 
   requestsFor(runId: string): number {

@@ -5,6 +5,7 @@ import { Random } from '../../packages/core/tests-support/random.js'
 import { passTurns } from './application.js'
 import type { Library } from './deployment.js'
 import { type Fault, Findings } from './findings.js'
+import { machinesOf } from './machines.js'
 import { Scenario } from './scenario.js'
 import { UndoScenario } from './undo-scenario.js'
 
@@ -13,6 +14,7 @@ const { values: options } = parseArgs({
     from: { type: 'string' },
     seeds: { type: 'string' },
     way: { type: 'string', default: 'present' },
+    log: { type: 'string', default: 'memory' },
     trace: { type: 'boolean', default: false },
     /** Makes each seed a saga with undos, and not only each eighth. */
     undos: { type: 'boolean', default: false },
@@ -46,7 +48,8 @@ function giveUp(seed: number): never {
 }
 
 const libraries = await librariesOf(options.way)
-const way = options.way === 'present' ? '' : ` --way ${options.way}`
+const machines = await machinesOf(options.log)
+const way = `${options.way === 'present' ? '' : ` --way ${options.way}`}${options.log === 'memory' ? '' : ` --log ${options.log}`}`
 const first = Number(options.from ?? Math.floor(Math.random() * 2 ** 31))
 const count = Number(options.seeds ?? (options.from === undefined ? 2000 : 1))
 const ends = new Map<string, number>()
@@ -62,7 +65,7 @@ for (let seed = first; seed < first + count; seed++) {
   findings = new Findings()
   const watchdog = setTimeout(giveUp, 120_000, seed)
   try {
-    const end = await scenarioOf(seed).play()
+    const end = await scenarioOf(seed).play(await machines.create())
     ends.set(end, (ends.get(end) ?? 0) + 1)
   } catch (error) {
     findings.add('error', String((error as Error).stack))
@@ -77,6 +80,7 @@ for (let seed = first; seed < first + count; seed++) {
   }
 }
 
+await machines[Symbol.asyncDispose]()
 for (const [fault, cases] of failures) {
   console.log(`${fault}: ${cases.length} seeds. The shortest are:`)
   for (const { seed, message } of cases.sort((a, b) => a.length - b.length).slice(0, 4)) {

@@ -2,7 +2,7 @@
 import type { Random } from '../../packages/core/tests-support/random.js'
 import type { Shape, Task } from './tasks.js'
 
-export function generateSaga(random: Random, hasReleases: boolean, isStrict: boolean): Task {
+export function generateSaga(random: Random, hasReleases: boolean, awaitsChildren: boolean): Task {
   let count = 0
   const task = (shape: Shape): Task => ({
     ...shape,
@@ -25,8 +25,8 @@ export function generateSaga(random: Random, hasReleases: boolean, isStrict: boo
       shielded: true,
       refunds: charge.item,
     })
-    // Only a strict parent waits for its child.
-    const first = isStrict && random.chance(0.3) ? task({ kind: 'child', parts: [charge] }) : charge
+    const first =
+      awaitsChildren && random.chance(0.3) ? task({ kind: 'child', parts: [charge] }) : charge
     const rest = random.chance(0.3) ? branch(depth + 1) : edited(task({ kind: 'forever' }))
     const parts = [task({ kind: 'loop', parts: [first, rest] }), refund]
     return task({ kind: 'booking', parts })

@@ -1,15 +1,12 @@
 /** One seed: a generated workflow, and what operators, releases and crashes do to it at random moments. */
 import type { RunStatus, Workflows } from '@goethe/workflows'
 import type { Random } from '../../packages/core/tests-support/random.js'
-import {
-  type Image,
-  type Machine,
-  boot,
-} from '../../packages/workflows/tests-support/memory-image.js'
 import { passTurns } from './application.js'
-import { Deployment, type Library } from './deployment.js'
+import { Deployment, type Library, hasEarlierRelease } from './deployment.js'
 import type { Findings } from './findings.js'
 import { Judge } from './judge.js'
+import type { Copy, Machine } from './machines.js'
+import { reasonOf, tryRetry } from './operator.js'
 import { generateSaga } from './sagas.js'
 import { type Style, type Task, generate, linesOf, neededItems, tasksIn } from './tasks.js'
 
@@ -38,11 +35,15 @@ export class Scenario {
   readonly #task: Task
   readonly #isSaga: boolean
   readonly #isStrict: boolean
+  readonly #isPatched: boolean
+  /** Where each name means one call and nothing is refunded, `force` must be right. */
+  readonly #mayForce: boolean
   readonly #declined: Set<string>
   readonly #awaited: string[]
   #deployment!: Deployment
-  #backup!: Image
+  #backup!: Copy
   #release = 0
+  #currentRound = 0
   /** More would rightly stop a run that gets no further between them. */
   #crashesLeft = 2
 
@@ -50,30 +51,35 @@ export class Scenario {
     this.#random = random
     this.#libraries = libraries
     this.#findings = findings
-    this.#judge = new Judge(findings)
+    const isMixed = hasEarlierRelease(libraries)
+    this.#judge = new Judge(findings, isMixed)
     this.#isSaga = isSaga
     this.#style = {
       repeatsNames: isSaga
         ? 'nowhere'
         : random.pick(['nowhere', 'nowhere', 'inLoops', 'inLoops', 'everywhere']),
       hasReleases: random.chance(0.4),
+      keepsItems: !isMixed && random.chance(0.4),
     }
     const task = isSaga ? undefined : generate(random, this.#style)
     this.#isStrict = random.chance(0.6) && this.#style.repeatsNames === 'nowhere'
-    this.#task = task ?? generateSaga(random, this.#style.hasReleases, this.#isStrict)
+    this.#task = task ?? generateSaga(random, this.#style.hasReleases, this.#isStrict || !isMixed)
+    this.#isPatched = !isMixed && random.chance(0.4)
+    this.#mayForce =
+      !isMixed && !isSaga && this.#style.repeatsNames === 'nowhere' && !this.#style.keepsItems
     const items = (fits: (task: Task) => boolean): string[] =>
       tasksIn(this.#task).flatMap((task) => (fits(task) ? task.item : []))
     this.#declined = new Set(items((task) => task.kind === 'pay' && task.trouble === 'declined'))
     this.#awaited = items(({ kind }) => kind === 'wait' || kind === 'instalments')
     findings.trace.push(
-      JSON.stringify({ isStrict: this.#isStrict, ...this.#style }),
+      JSON.stringify({ isStrict: this.#isStrict, isPatched: this.#isPatched, ...this.#style }),
       ...linesOf(this.#task),
     )
   }
 
   /** Returns how the last run has ended. */
-  async play(): Promise<string> {
-    await this.#deploy(await boot())
+  async play(machine: Machine): Promise<string> {
+    await this.#deploy(machine)
     try {
       const end = await this.#round(1)
       const reusesId = !this.#isSaga && this.#random.chance(0.1)
@@ -88,15 +94,20 @@ export class Scenario {
     return this.#deployment.flows[0]!
   }
 
+  get #mayMisfit(): boolean {
+    return this.#style.hasReleases && !this.#isPatched
+  }
+
   async #round(round: number): Promise<string> {
     const random = this.#random
+    this.#currentRound = round
     this.#judge.forgetJournal()
     const options = {
       ...(round > 1 && { reuse: 'ended' as const }),
       ...(random.chance(0.1) && { delayMs: 1000 }),
     }
     await this.#flows.start('perform', id, { round, task: this.#task }, options)
-    this.#backup = this.#deployment.machine.image()
+    this.#backup = this.#deployment.machine.copy()
     const actions = this.#chooseActions()
     const count = random.int(4, 16)
     const cancelAt = this.#isSaga ? random.int(0, 3) : undefined
@@ -113,7 +124,7 @@ export class Scenario {
 
   /** A seed with few kinds of actions gets further with each of them. */
   #chooseActions(): Action[] {
-    const { hasReleases, repeatsNames } = this.#style
+    const { hasReleases, repeatsNames, keepsItems } = this.#style
     const actions: Action[] = ['time', 'signal', 'mend', 'retry']
     if (hasReleases) actions.push('release', 'fix')
     // A second cancellation would end the wait for a child, and a restore would forget charges.
@@ -122,7 +133,8 @@ export class Scenario {
     if (this.#random.chance(0.3)) actions.push('sweep')
     if (this.#random.chance(0.2)) actions.push('crash')
     // After a restore, nothing can know which item had a counted name.
-    if (repeatsNames === 'nowhere' && this.#random.chance(0.3)) actions.push('backup', 'restore')
+    if (repeatsNames === 'nowhere' && !keepsItems && this.#random.chance(0.3))
+      actions.push('backup', 'restore')
     return actions
   }
 
@@ -140,12 +152,12 @@ export class Scenario {
       case 'mend':
         return this.#declined.delete(random.pick([...this.#declined]))
       case 'retry':
-        return flows.retry(id)
+        return this.#retry(flows, id)
       case 'cancel':
         return this.#judge.cancel(id, () => flows.cancel(id))
       case 'release':
         await this.#deployment.closeWorkers()
-        this.#release = (this.#release + 1) % 3
+        this.#release = this.#isPatched ? Math.min(this.#release + 1, 2) : (this.#release + 1) % 3
         return this.#deploy(machine)
       case 'fix':
         for (const part of ['release', 'mend', 'retry'] as const) await this.#act(part)
@@ -153,12 +165,14 @@ export class Scenario {
       case 'sweep':
         return this.#sweep(flows)
       case 'backup':
-        return (this.#backup = machine.image())
+        return (this.#backup = machine.copy())
       case 'crash':
       case 'restore':
         if (this.#crashesLeft-- <= 0) return undefined
         if (action === 'restore') this.#judge.forgetJournal()
-        return this.#restart(action === 'crash' ? machine.image() : this.#backup)
+        return this.#deploy(
+          await this.#deployment.restart(action === 'crash' ? undefined : this.#backup),
+        )
     }
   }
 
@@ -167,16 +181,22 @@ export class Scenario {
       judge: this.#judge,
       release: this.#release,
       isStrict: this.#isStrict,
+      isPatched: this.#isPatched,
+      mayMisfit: this.#mayMisfit,
       declined: this.#declined,
     }
     this.#deployment = new Deployment(machine, this.#libraries, host)
     await this.#deployment.work()
   }
 
-  async #restart(image: Image): Promise<void> {
-    const time = this.#deployment.machine.clock.now() + 1_000_000n
-    await Promise.all([image.entries, this.#deployment.kill()])
-    await this.#deploy(await boot(image, time))
+  async #retry(flows: Workflows, runId: string): Promise<void> {
+    if (!this.#mayForce) return void (await tryRetry(flows, runId))
+    const reason = reasonOf(await flows.describe(runId))
+    const isForced = reason === 'doubtfulChild' || (reason === 'misfit' && this.#random.chance(0.5))
+    if (isForced || !(await tryRetry(flows, runId))) {
+      this.#findings.trace.push('force')
+      await tryRetry(flows, runId, true)
+    }
   }
 
   /** Each item gets two events in the end, one for each call. */
@@ -184,7 +204,8 @@ export class Scenario {
     if (items.length === 0) return
     const { log } = this.#deployment.machine
     const sent = (await log.read('signals').toArray()).map(({ data }) => data)
-    const events = items.flatMap((item) => {
+    const events = items.flatMap((ownItem) => {
+      const item = `${this.#currentRound}:${ownItem}`
       const data = [`${item} #1`, `${item} #2`].find((text) => !sent.includes(text))
       return data === undefined ? [] : { tags: [item], data }
     })
@@ -201,7 +222,7 @@ export class Scenario {
     await flows.sweep({ keepMs: Math.max(0, ...ages) + 1 })
   }
 
-  /** Removes every obstacle, and retries the run as long as that can help. */
+  /** Removes every obstacle, goes through the releases for a held run, and retries the run as long as that can help. */
   async #finish(): Promise<RunStatus> {
     this.#findings.trace.push('mend and signal all')
     await this.#deployment.closeWorkers(1)
@@ -213,12 +234,16 @@ export class Scenario {
       const { runs } = await this.#flows.list({ limit: 1000 })
       const status = runs.find((run) => run.id === id)!
       const open = runs.find(({ endedAt }) => endedAt === undefined)
-      if (status.state === 'failed' && retries++ < 4) await this.#act('retry')
+      const isHeld = runs.some(({ heldBecause }) => heldBecause !== undefined)
+      if (isHeld && turn % 2 === 0) {
+        await this.#act('release')
+        await this.#deployment.closeWorkers(1)
+      } else if (status.state === 'failed' && retries++ < 4) await this.#retry(this.#flows, id)
       else if (open === undefined) return status
       // A saga waits until it is cancelled, and has refused that if it was stopped at the time.
       else if (this.#isSaga && !status.endedAt && this.#judge.requestsFor(id) === 0)
         await this.#act('cancel')
-      else if (turn < 100) this.#deployment.machine.clock.advance(20_000)
+      else if (turn < 100) this.#deployment.machine.clock.advance(isHeld ? 120_000 : 20_000)
       else {
         this.#findings.add('stuck', `${open.id} is still ${open.state}`)
         return status
@@ -241,7 +266,7 @@ export class Scenario {
 
   /** Only a run that has stopped may still owe money, or a child that has failed with the error of its refund. */
   async #checkRefunds(round: number): Promise<void> {
-    const { runs } = await this.#flows.failed({ limit: 1000 })
+    const { runs } = await this.#flows.list({ state: 'failed', limit: 1000 })
     const excused = runs.filter(
       ({ error, parent }) =>
         error?.name === 'Stopped' || (parent && error?.message.includes('declined')),
@@ -271,16 +296,24 @@ export class Scenario {
         findings.add('unreported cancellation', 'the run looks like an ordinary success')
     }
     if (state !== 'failed') return state
-    const { runs } = await this.#flows.failed({ limit: 1000 })
+    const { runs } = await this.#flows.list({ state: 'failed', limit: 1000 })
     const stop = runs.find((run) => run.error?.name === 'Stopped')?.error
     if (stop === undefined) {
-      const match = { types: ['CancelRequested'], tags: [`run:${id}`] }
+      const match = { types: ['CancelRequested', 'QuietCancelRequested'], tags: [`run:${id}`] }
       const requests = await this.#deployment.machine.log.read('workflows', { match }).toArray()
-      if (requests.length === 0) findings.add('stuck', `retries still fail: ${error!.message}`)
+      if (requests.length > 0) return state
+      if (!this.#mayForce && !(await tryRetry(this.#flows, id))) return 'refused'
+      findings.add('stuck', `retries still fail: ${error!.message}`)
       return state
     }
-    const { repeatsNames, hasReleases } = this.#style
-    if (repeatsNames === 'nowhere' && !hasReleases) findings.add('needless stop', stop.message)
+    // Some functions go on after their cancellation or their error.
+    const isExpected =
+      stop['reason'] === 'workAfterCancel' ||
+      (this.#mayForce
+        ? stop.message.includes('would now win')
+        : ['doubtfulChild', 'laterWork'].includes(stop['reason']))
+    if (this.#style.repeatsNames === 'nowhere' && !this.#mayMisfit && !isExpected)
+      findings.add('needless stop', stop.message)
     return 'stopped'
   }
 }

@@ -43,6 +43,8 @@ export interface Style {
   /** Where the items use the same names for their operations. */
   readonly repeatsNames: 'nowhere' | 'inLoops' | 'everywhere'
   readonly hasReleases: boolean
+  /** True if a renamed step pays the same item, which a restore, `force` or an earlier release would pay twice. */
+  readonly keepsItems: boolean
 }
 
 export function generate(random: Random, style: Style): Task {
@@ -108,13 +110,24 @@ class Generator {
       const list = random.pick(lists)
       list.splice(random.int(0, list.length), 0, ...tasks)
     }
-    const edit = random.pick(['add or remove', 'add or remove', 'rename', 'move'])
+    const { keepsItems } = this.#style
+    const edit = keepsItems
+      ? 'rename'
+      : random.pick(['add or remove', 'add or remove', 'rename', 'move'])
     const isSleep = edit !== 'rename' && random.chance(0.3)
     const changed = isSleep
       ? this.#task({ kind: 'sleep', delayMs: 20_000 })
       : this.#changedPayment()
     const renamed =
-      edit === 'rename' ? [{ ...this.#changedPayment(), releases: otherReleases }] : []
+      edit === 'rename'
+        ? [
+            {
+              ...this.#changedPayment(),
+              releases: otherReleases,
+              ...(keepsItems && { item: changed.item }),
+            },
+          ]
+        : []
     insert({ ...changed, releases }, ...renamed)
     if (edit !== 'move') return
     insert({ ...changed, releases: otherReleases })

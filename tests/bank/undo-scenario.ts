@@ -1,11 +1,12 @@
 /** One seed: a saga with undos, under releases, crashes, sweeps that keep nothing, and an operator who retries blindly. */
 import type { RunStatus, Workflows } from '@goethe/workflows'
 import type { Random } from '../../packages/core/tests-support/random.js'
-import { type Machine, boot } from '../../packages/workflows/tests-support/memory-image.js'
 import { passTurns } from './application.js'
 import { Deployment, type Library } from './deployment.js'
 import type { Findings } from './findings.js'
 import { Judge } from './judge.js'
+import type { Machine } from './machines.js'
+import { tryRetry } from './operator.js'
 import { type Accounts, undoWorkflows } from './undo-application.js'
 import { type Saga, generateUndoSaga, partsIn } from './undo-sagas.js'
 
@@ -40,11 +41,11 @@ export class UndoScenario {
   }
 
   /** Returns how the run has ended. */
-  async play(): Promise<string> {
+  async play(machine: Machine): Promise<string> {
     const random = this.#random
     const actions: Action[] = ['time', 'time', 'time', 'retry', 'release', 'sweep', 'crash']
     if (random.chance(0.4)) actions.push('cancel')
-    await this.#deploy(await boot())
+    await this.#deploy(machine)
     try {
       await random.pick(this.#deployment.flows).start('saga', id, this.#saga.name)
       for (let left = random.int(4, 16); left > 0; left--) {
@@ -67,6 +68,8 @@ export class UndoScenario {
       judge: new Judge(this.#findings),
       release: this.#release,
       isStrict: this.#isStrict,
+      isPatched: false,
+      mayMisfit: this.#hasReleases,
       declined: this.#declined,
     }
     this.#deployment = new Deployment(machine, this.#libraries, host, (own) =>
@@ -83,8 +86,9 @@ export class UndoScenario {
       case 'time':
         return machine.clock.advance(this.#random.pick([1000, 5000, 20_000]))
       case 'retry':
+        return tryRetry(flows, id)
       case 'cancel':
-        return flows[action](id)
+        return flows.cancel(id)
       case 'release':
         await this.#deployment.closeWorkers()
         this.#release = (this.#release + 1) % 3
@@ -95,12 +99,8 @@ export class UndoScenario {
         const { endedAt, isOwing } = await this.#flows.describe(id)
         return endedAt && !isOwing ? undefined : flows.sweep({ keepMs: 1 })
       }
-      case 'crash': {
-        if (this.#crashesLeft-- <= 0) return undefined
-        const image = machine.image()
-        await Promise.all([image.entries, this.#deployment.kill()])
-        return this.#deploy(await boot(image, image.time + 1_000_000n))
-      }
+      case 'crash':
+        return this.#crashesLeft-- > 0 && this.#deploy(await this.#deployment.restart())
     }
   }
 
@@ -113,12 +113,13 @@ export class UndoScenario {
       await this.#deployment.idle()
       const { runs } = await this.#flows.list({ limit: 1000 })
       if (runs.some(({ endedAt }) => endedAt === undefined)) {
-        this.#deployment.machine.clock.advance(20_000)
+        const isHeld = runs.some(({ heldBecause }) => heldBecause !== undefined)
+        this.#deployment.machine.clock.advance(isHeld ? 600_000 : 20_000)
         continue
       }
       if (retries >= 2) for (const run of runs) if (run.isOwing) await this.#flows.cancel(run.id)
       if (retries++ === 6) return runs.find((run) => run.id === id)!
-      await this.#flows.retry(id)
+      await tryRetry(this.#flows, id)
     }
     this.#findings.add('stuck', 'some run does not end')
     return this.#flows.describe(id)
