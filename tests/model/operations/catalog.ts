@@ -31,12 +31,13 @@ export async function listTopics(world: World): Promise<void> {
 }
 
 export async function describe(world: World, topic = world.choose.topic()): Promise<void> {
+  const { round } = world
   await world.ask(
     ['describe', { topic }],
     () => orCode(world.log.describe(topic), 'GOETHE_TOPIC_NOT_FOUND'),
     (answer, span) => {
       judgeExistence(world.history, topic, typeof answer !== 'string', span)
-      if (typeof answer !== 'string') judgeDescription(world.history, answer, span)
+      if (typeof answer !== 'string') judgeDescription(world, round, answer, span)
     },
   )
 }
@@ -57,7 +58,12 @@ export function judgeExistence(history: History, topic: string, exists: boolean,
   check(promise, isRight, { topic, exists }, span)
 }
 
-function judgeDescription(history: History, answer: TopicDescription, span: Span): void {
+function judgeDescription(
+  { history }: World,
+  round: Round,
+  answer: TopicDescription,
+  span: Span,
+): void {
   const { topic, first, last, count, bytes } = answer
   const events = history.of(topic)
   judgeCount('describe', count, events, { topics: topic }, span)
@@ -72,6 +78,8 @@ function judgeDescription(history: History, answer: TopicDescription, span: Span
     [first?.id, first?.sequence, last.id, last.sequence, bytes],
     [left[0]?.id, left[0]?.sequence, newest.id, newest.sequence, bytesOf(left, span)],
   )
+  // Of a damaged event, or one that a failed write has hidden, the log knows only the id.
+  if (round.isDamaged || round.hasLostFile || round.isInterrupted) return
   for (const [place, event] of [
     [first, left[0]],
     [last, left.at(-1)],

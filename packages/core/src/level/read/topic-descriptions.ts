@@ -53,6 +53,8 @@ export class TopicDescriptions {
         return description
       const isWhole = (await this.#setTime(topic, first)) && (await this.#setTime(topic, last))
       if (isWhole || attempt === attemptsMax) return description
+      // The state of the topic has the trim only once its write has ended.
+      await this.#store.written()
     }
   }
 
