@@ -171,9 +171,9 @@ test('after an erasure, the log has nothing that confirms a right guess', async 
 test('the retention waits for the sealer, which seals more than one page', async () => {
   const log = await emptyLog()
   const heads = [await seal(log, 'acme', privateKey)]
-  await setPlan(log, 'acme', 'free')
   const old = Array.from({ length: 1001 }, () => entry('u1'))
   await log.append(topic, old, { time: '-31d' })
+  await setPlan(log, 'acme', 'free')
   await log.append(topic, entry('u2'))
   await log.trim(topic, { before: keptSince })
   const report = () => check(log, 'acme', { publicKey, heads, keptSince })

@@ -8,7 +8,7 @@ import type { History } from '../history/history.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
 import { type StoredEvent, selects } from '../history/stored-event.js'
 import { compareTime } from '../history/times.js'
-import { type World, orCode } from '../world.js'
+import { type Round, type World, orCode } from '../world.js'
 
 const promise = 'Counts equal the events'
 
