@@ -207,6 +207,20 @@ function logOrderTests({ test }: Suite): void {
     await events.return?.()
   })
 
+  test(
+    "a period that follows from 'now' gets a late event of a quiet log",
+    { needs: ['inProcess'] },
+    async ({ log }) => {
+      await appendDays(log, topic, '1')
+      const events = iterate(log.read(topic, { from: 'now', since: may(1), follow: true }))
+      const next = nextOf(events)
+      await log.topics()
+      await appendDays(log, topic, '4')
+      assertEqual((await next).text(), '4')
+      await events.return?.()
+    },
+  )
+
   test('the limit of a period that follows counts only its events', async ({ log }) => {
     await appendLateScans(log)
     assertEqual(await namesOf(log, { since: may(5), follow: true, limit: 2 }), ['6', '8'])
