@@ -12,8 +12,11 @@ export function mayBeTrimmed({ first, last }: TopicDescription, { time }: InputE
   return millisecondOf(time) <= millisecondOf((first ?? last).id) + futureTimeMsMax
 }
 
+/** An import has come to a row that a trim may have removed. */
+export class TrimmedRowError extends InputError {}
+
 export function trimError({ topic }: TopicDescription, place: string, advice: string): InputError {
-  return new InputError(
+  return new TrimmedRowError(
     `A trim has removed events of ${topic}, so the command cannot tell whether it has imported ${place}`,
     { advice, concernsAllRows: true },
   )

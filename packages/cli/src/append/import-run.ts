@@ -7,6 +7,7 @@ import {
   InputError,
   type InputEvent,
   RepeatedRowError,
+  TrimmedRowError,
   lastIdOf,
   withOwnTimes,
 } from '@goethe/input'
@@ -110,6 +111,9 @@ export async function runImport(
     const { count } = appender.appended
     if (count > 0 && removesStoredLines(error)) {
       await notes.lines([`${plural(count, 'event')} appended`, storedLinesNote])
+    } else if (count > 0 && error instanceof TrimmedRowError) {
+      // The same command would stop at the same row, and the error has the ways on.
+      await notes.lines([`${plural(count, 'event')} appended`])
     } else if (count > 0 || exitCodeOf(error) === exitCode.outcomeUnknown) {
       const verb = endingOf(error) === undefined ? 'Fix the cause, then continue' : 'Continue'
       const hasPipe = (await Promise.all(source.files.map(isPipe))).includes(true)

@@ -158,7 +158,10 @@ describe.for(['seq:3', 'end'])('after a trim before %s', (before) => {
 
   test('rows that may be trimmed need --add', async () => {
     const { code, stderr } = await load('1a 2b 3c')
-    expect([code, stderr]).toEqual([1, expect.stringMatching(/A trim has removed.*--add/s)])
+    expect([code, stderr]).toEqual([
+      1,
+      expect.stringMatching(/A trim has removed.*--resume --add/s),
+    ])
     expect(await stored()).toBe(remaining)
     expect(JSON.parse((await load('4d', '--add')).stdout)).toMatchObject({ count: 1 })
   })
@@ -190,6 +193,17 @@ test.for(['', '--resume', `--resume-after ${2n ** 62n}`])(
     expect(await stored()).not.toContain('1a')
   },
 )
+
+test('the advice after a row that may be trimmed doubles no row', async () => {
+  await load('1a 2b')
+  await goethe('trim scans --before seq:2 --yes')
+  await load('3c')
+  expect((await load('1d 3c')).stderr).toContain('--resume --add')
+  expect(JSON.parse((await load('1d 3c', '--resume --add')).stdout)).toMatchObject({
+    count: 1,
+    skipped: 1,
+  })
+})
 
 test('an export may begin with a record of the log', async () => {
   const log = await memoryLog()
