@@ -66,9 +66,9 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a patch is true for work that followed a retried error',
     promise: fixed,
-    file: `${source}/execution/replay/replay.ts`,
-    before: 'rewinds.some(({ hasActed }) => hasActed) ||',
-    after: 'rewinds.length < 0 ||',
+    file: `${source}/execution/replay/retried-patches.ts`,
+    before: 'passed.add(name)',
+    after: 'passed.delete(name)',
     tests: [`${source}/execution/replay/retries.test.ts`],
     title: 'a patch stays false',
   },

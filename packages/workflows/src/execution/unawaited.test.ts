@@ -105,7 +105,50 @@ test.each<[string, string[], Workflow]>([
   expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)))
 })
 
+/** Runs the tasks with this concurrency, as a limiter does. */
+function limited(concurrency: number, tasks: (() => Promise<unknown>)[]): Promise<unknown>[] {
+  const queue: (() => void)[] = []
+  const next = (): void => queue.shift()?.()
+  const results = tasks.map(
+    (task) =>
+      new Promise((resolve) =>
+        queue.push(() => {
+          const result = task()
+          resolve(result)
+          result.then(next, next)
+        }),
+      ),
+  )
+  for (let count = 0; count < concurrency; count++) next()
+  return results
+}
+const queued = (run: Run, concurrency: number, work: () => unknown): Promise<unknown>[] =>
+  limited(
+    concurrency,
+    ['a', 'b', 'c', 'd'].map((name) => () => run.step(name, work, { maxAttempts: 1 })),
+  )
+const down = (): never => fail('Down')
+
 test.each<[string, Workflow]>([
+  ['a caught Promise.all', (run) => Promise.all(queued(run, 2, down)).catch(() => 'failed')],
+  ['Promise.any', (run) => Promise.any(queued(run, 2, () => 1))],
+  ['Promise.race', (run) => Promise.race(queued(run, 1, () => 1))],
+])('%s may leave the next task of a limiter unexecuted', async (_, welcome) => {
+  warningsWith('GOETHE_NOT_AWAITED')
+  const { flows } = await (await setUp(inMemory)).deploy({ welcome })
+  await flows.run('welcome', 'r')
+  expect(await flows.describe('r')).toMatchObject({ state: 'completed' })
+})
+
+test.each<[string, Workflow]>([
+  [
+    'the tasks of a limiter',
+    (run) => run.step('list', () => 1).then(() => void queued(run, 2, down)),
+  ],
+  [
+    'a step beside a limiter',
+    (run) => Promise.all(queued(run, 1, down)).catch(() => void mail(run)),
+  ],
   ['a step', (run) => void mail(run)],
   ['the steps of forEach', (run) => [1, 2].forEach((item) => void ship(run, item))],
   [

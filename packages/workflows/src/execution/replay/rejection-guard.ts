@@ -9,16 +9,19 @@
  * promise that the function has both made and dropped in this turn stays unhandled, unless its error passes `isOurs`.
  * `dropped` collects the promises that nothing awaits, each with its error once it has one.
  * `forgotten` collects those of them that are pending and follow no other promise, as that of an async function.
+ * `pending` collects all promises that have not settled.
  */
 export function guardRejections(
   isOurs: (error: unknown) => boolean,
   dropped: Map<Promise<unknown>, unknown> = new Map(),
   forgotten?: Set<Promise<unknown>>,
+  pending?: Set<Promise<unknown>>,
 ): () => void {
   const settled: Promise<unknown>[] = []
   let stopHooks = watchPromises({
     init(promise, parent) {
       dropped.set(promise, undefined)
+      pending?.add(promise)
       if (parent === undefined) return void forgotten?.add(promise)
       dropped.delete(parent)
       forgotten?.delete(parent)
@@ -26,6 +29,7 @@ export function guardRejections(
     settled(promise) {
       settled.push(promise)
       forgotten?.delete(promise)
+      pending?.delete(promise)
     },
   })
   const stop = (): void => {

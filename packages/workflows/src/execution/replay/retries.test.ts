@@ -157,6 +157,39 @@ test('a patch stays false for work that a run has done after a retried error', a
   expect(await story.summary()).toBe('completed: pay a')
 })
 
+test.each([[['a']], [['a', 'alert']]])(
+  'a patch is true at a place that a run had not passed before the retry of %j',
+  async (broken) => {
+    const story = await failed(async ({ run, act }) => {
+      await act('a').catch((error) =>
+        act('alert')
+          .catch(String)
+          .then(() => Promise.reject(error)),
+      )
+      if (run.patched('fraud')) await act('check')
+      await act('pay')
+    }, broken)
+    await story.retry(broken.length === 1)
+    expect(await story.summary()).toMatch(/^completed: (alert )?a check pay$/u)
+  },
+)
+
+test('a patch needs force if the code does not lead to the work that followed a retried error', async () => {
+  const story = await failed(async ({ run, act, release }) => {
+    if (release === 0) return withFinally(act('a'), () => act('pay'))
+    await act('a')
+    return act(run.patched('rename') ? 'charge' : 'pay')
+  })
+  await story.release(1)
+  await story.retry(true)
+  await expect(story.flows.result('r')).rejects.toThrow("has passed the patch 'rename'")
+  await story.retry()
+  expect(await story.summary()).toBe('held: pay a')
+  await story.retry(true)
+  await story.pass(minute)
+  expect(await story.summary()).toBe('completed: pay a charge')
+})
+
 const apologizing =
   (race: Program): Program =>
   (the) =>

@@ -142,6 +142,19 @@ const cases: Record<keyof typeof stops | 'foreignPromise' | 'largeResult', Case[
       end: 'completed: pay',
     },
   ],
+  undecidedPatch: [
+    {
+      job: ({ run, act, release }) =>
+        release === 0
+          ? withFinally(act('charge'), () => act('report'))
+          : act('charge').then(() => run.patched('audit') && act('audit')),
+      broken: ['charge'],
+      cause: ['mend', 'release', 'force'],
+      says: /the patch 'audit'.*old code/u,
+      remedy: rolledBack,
+      end: 'completed: report charge',
+    },
+  ],
   promotedLoser: [
     {
       job: (the) =>
