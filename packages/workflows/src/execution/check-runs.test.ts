@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { day, fail, minute, setUp } from '../../tests-support/set-up.js'
+import { awaitPayment, day, fail, minute, setUp } from '../../tests-support/set-up.js'
 import type { CheckedRun, Definitions, Run } from '../index.js'
 
 const sequence =
@@ -58,6 +58,51 @@ test.each<[string, Definitions]>([
     { stop: expect.stringContaining(text) },
   ])
 })
+
+test('it foretells that parallel waits will share an event, but spares the losers of races', async () => {
+  const parallel = (run: Run): Promise<unknown> =>
+    Promise.all(
+      [1, 2].map(async (item) => {
+        await audit(run, `pack-${item}`)
+        await awaitPayment(run, 1)
+        await audit(run, `ship-${item}`)
+      }),
+    )
+  async function remind(run: Run): Promise<void> {
+    while (!(await Promise.race([awaitPayment(run, 1), run.sleep('limit', minute)])));
+    await audit(run)
+  }
+  expect(await checked(parallel, { job: parallel })).toMatchObject([
+    { stop: expect.stringContaining('Parallel branches') },
+  ])
+  expect(await checked(remind, { job: remind })).toEqual([])
+})
+
+test.each([
+  [false, 1],
+  [true, 0],
+])(
+  'with shielded: %s, a clean-up that release 0.13 has begun gives %i reports',
+  async (shielded, count) => {
+    const { log, define } = await setUp(inMemory)
+    const error = { name: 'Cancelled', message: 'The run was cancelled' }
+    const stored = [
+      ['Started', { format: 2, workflow: 'job', version: 1, tags: [] }],
+      ['CancelRequested', {}],
+      ['Done', { name: 'rest', kind: 'sleep', error, isCancelled: true }],
+      ['Retrying', { name: 'refund', attempt: 1, delayMs: day, error }],
+    ] as const
+    await log.append(
+      'workflows',
+      stored.map(([type, data]) => ({ type, tags: ['run:r'], data })),
+    )
+    const job = (run: Run): Promise<unknown> =>
+      run.sleep('rest', day).catch(() => run.step('refund', () => 1, { shielded }))
+    const stops: string[] = []
+    for await (const { stop } of define({ job }).check()) stops.push(stop)
+    expect(stops).toEqual(Array(count).fill(expect.stringContaining("goes on to 'refund'")))
+  },
+)
 
 test('it misses no run that a sweep moves meanwhile', async () => {
   const { define } = await setUp(inMemory)

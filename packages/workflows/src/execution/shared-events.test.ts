@@ -142,3 +142,33 @@ test('a wait with a new name may follow one that has timed out', async () => {
   await log.append('payments', paid(1, 'cash'))
   expect(await flows.result('r')).toBe('cash')
 })
+
+test.each([
+  { types: ['Refused', 'Paid'], events: ['Paid'], state: 'failed' },
+  { types: ['Paid'], events: ['Paid'], state: 'failed' },
+  { types: ['Paid'], events: ['Refused', 'Paid'], state: 'completed' },
+  { types: ['Shipped'], events: ['Paid'], state: 'waiting' },
+])(
+  'a wait with another query stops the run only if it would get the same event: %j',
+  async ({ types, events, state }) => {
+    const { log, deploy } = await setUp(inMemory)
+    const tags = ['order:1']
+    const first = (run: Run): Promise<unknown> =>
+      run.waitFor('first', { types: ['Paid', 'Refused'], tags })
+    const second = (run: Run): Promise<unknown> => run.waitFor('second', { types, tags })
+    const { flows, worker } = await deploy({
+      plain: (run) => first(run).then(() => second(run)),
+      continued: (run, isLater?: boolean) =>
+        isLater ? second(run) : first(run).then(() => run.continueWith(true)),
+    })
+    await log.append(
+      'payments',
+      events.map((type) => ({ type, tags })),
+    )
+    for (const id of ['plain', 'continued']) {
+      await flows.start(id, id)
+      await worker.idle()
+      expect(await flows.describe(id)).toMatchObject({ state })
+    }
+  },
+)
