@@ -186,6 +186,7 @@ test('nobody calls the function again once its undos have begun', async () => {
   expect(await retry()).toBe('+a stopped')
   expect(await flows.counts({ state: 'failed' })).toMatchObject({ failed: 2 })
   expect(await flows.start('job', 'r', undefined, { reuse: 'ended' })).toBe(false)
+  expect(bench.errors.splice(0).map(String)).toEqual([expect.stringContaining('is stopped')])
   till.refused.clear()
   expect(await retry()).toBe('+a -a failed')
   expect(await flows.describe('r')).toMatchObject({ isUndone: true, error: { message: 'A bug' } })
@@ -693,3 +694,16 @@ test('undos are stored as notes', async () => {
     { type: 'Failed' },
   ])
 })
+
+test.each(['stuck', 'middle'])(
+  'the cancellation of a stopped parent without undos lets a stopped run below it undo its work: %s',
+  async (workflow) => {
+    await start((run) => run.child('c', workflow), {
+      middle: (run) => run.child('c', 'stuck'),
+      stuck: (run) => till.pay(run, 'a').then(() => new Promise(() => undefined)),
+    })
+    expect(await summary()).toBe('+a stopped')
+    expect(await cancel()).toBe('+a -a cancelled')
+    expect(await flows.counts({ state: 'failed' })).toMatchObject({ failed: 0 })
+  },
+)

@@ -38,6 +38,16 @@ export function testStarts(open: OpenLog): void {
     expect(String(await reported)).toContain("belongs to a run of 'order'")
   })
 
+  test('reuse replaces a stopped run only after its cancellation, and reports the skipped start', async () => {
+    const { deploy, errors } = await setUp(open)
+    const { flows } = await deploy({ job: (run) => void run.step('pay', () => 1) })
+    await expect(flows.run('job', 'r')).rejects.toThrow('never ran')
+    expect(await flows.start('job', 'r', undefined, { reuse: 'ended' })).toBe(false)
+    expect(errors.splice(0).map(String)).toEqual([expect.stringContaining("run 'r' is stopped")])
+    await flows.cancel('r')
+    expect(await flows.start('job', 'r', undefined, { reuse: 'ended' })).toBe(true)
+  })
+
   test("after: 'start' begins at the write that has scheduled a run, also after a delay and a sweep", async () => {
     const { log, deploy } = await setUp(open)
     const { flows, pass } = await deploy({ collect })
