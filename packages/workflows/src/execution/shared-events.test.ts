@@ -147,15 +147,17 @@ test.each([
   { types: ['Refused', 'Paid'], events: ['Paid'], state: 'failed' },
   { types: ['Paid'], events: ['Paid'], state: 'failed' },
   { types: ['Paid'], events: ['Refused', 'Paid'], state: 'completed' },
+  { types: ['Paid'], events: ['Paid'], state: 'completed', more: ['item:a'] },
   { types: ['Shipped'], events: ['Paid'], state: 'waiting' },
 ])(
   'a wait with another query stops the run only if it would get the same event: %j',
-  async ({ types, events, state }) => {
+  async ({ types, events, state, more = [] }) => {
     const { log, deploy } = await setUp(inMemory)
     const tags = ['order:1']
     const first = (run: Run): Promise<unknown> =>
       run.waitFor('first', { types: ['Paid', 'Refused'], tags })
-    const second = (run: Run): Promise<unknown> => run.waitFor('second', { types, tags })
+    const second = (run: Run): Promise<unknown> =>
+      run.waitFor('second', { types, tags: [...tags, ...more] })
     const { flows, worker } = await deploy({
       plain: (run) => first(run).then(() => second(run)),
       continued: (run, isLater?: boolean) =>
@@ -163,7 +165,7 @@ test.each([
     })
     await log.append(
       'payments',
-      events.map((type) => ({ type, tags })),
+      events.map((type) => ({ type, tags: [...tags, ...more] })),
     )
     for (const id of ['plain', 'continued']) {
       await flows.start(id, id)
@@ -172,3 +174,22 @@ test.each([
     }
   },
 )
+
+test('a narrower wait of the next generation gets no event that a loop has used', async () => {
+  const { log, deploy } = await setUp(inMemory)
+  const tags = ['order:1']
+  const { flows, worker } = await deploy({
+    job: async (run, isLater?: boolean) => {
+      if (isLater) return run.waitFor('last#', { types: ['Paid'], tags })
+      for (const _ of [1, 2]) await run.waitFor('any#', { types: ['Paid', 'Refused'], tags })
+      return run.continueWith(true)
+    },
+  })
+  await log.append(
+    'payments',
+    [1, 2].map(() => ({ type: 'Paid', tags })),
+  )
+  await flows.start('job', 'r')
+  await worker.idle()
+  expect(await flows.describe('r')).toMatchObject({ state: 'failed' })
+})

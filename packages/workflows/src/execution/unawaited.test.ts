@@ -142,6 +142,22 @@ test.each<[string, Workflow]>([
 
 test.each<[string, Workflow]>([
   [
+    'a step behind one that is awaited',
+    async (run) => {
+      const list = run.step('list', () => 1)
+      void list.then(() => mail(run))
+      await list
+    },
+  ],
+  [
+    'branches that await the same step as the function',
+    async (run) => {
+      const list = run.step('list', () => 1)
+      void (async () => (await list, mail(run)))()
+      await list
+    },
+  ],
+  [
     'the tasks of a limiter',
     (run) => run.step('list', () => 1).then(() => void queued(run, 2, down)),
   ],
