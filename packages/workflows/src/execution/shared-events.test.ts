@@ -175,21 +175,41 @@ test.each([
   },
 )
 
-test('a narrower wait of the next generation gets no event that a loop has used', async () => {
+test.each([[['Paid']], [['Paid', 'Refused', 'Lost']]])(
+  'a wait of the next generation for %j gets no event that a loop has used',
+  async (types) => {
+    const { log, deploy } = await setUp(inMemory)
+    const tags = ['order:1']
+    const { flows, worker } = await deploy({
+      job: async (run, isLater?: boolean) => {
+        if (isLater) return run.waitFor('last#', { types, tags })
+        for (const _ of [1, 2]) await run.waitFor('any#', { types: ['Paid', 'Refused'], tags })
+        return run.continueWith(true)
+      },
+    })
+    await log.append(
+      'payments',
+      [1, 2].map(() => ({ type: 'Paid', tags })),
+    )
+    await flows.start('job', 'r')
+    await worker.idle()
+    expect(await flows.describe('r')).toMatchObject({ state: 'failed' })
+  },
+)
+
+test('waits for two parcels share an event, although both also await a cancellation', async () => {
   const { log, deploy } = await setUp(inMemory)
-  const tags = ['order:1']
   const { flows, worker } = await deploy({
-    job: async (run, isLater?: boolean) => {
-      if (isLater) return run.waitFor('last#', { types: ['Paid'], tags })
-      for (const _ of [1, 2]) await run.waitFor('any#', { types: ['Paid', 'Refused'], tags })
-      return run.continueWith(true)
+    async job(run) {
+      for (const parcel of ['a', 'b'])
+        await run.waitFor(parcel, [
+          { types: ['Shipped'], tags: [`parcel:${parcel}`] },
+          { types: ['Cancelled'], tags: ['order:1'] },
+        ])
     },
   })
-  await log.append(
-    'payments',
-    [1, 2].map(() => ({ type: 'Paid', tags })),
-  )
+  await log.append('payments', { type: 'Shipped', tags: ['order:1', 'parcel:a', 'parcel:b'] })
   await flows.start('job', 'r')
   await worker.idle()
-  expect(await flows.describe('r')).toMatchObject({ state: 'failed' })
+  expect(await flows.describe('r')).toMatchObject({ state: 'completed' })
 })

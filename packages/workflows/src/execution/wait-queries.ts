@@ -1,28 +1,19 @@
-/** Compares the stored queries of two waits. Waits with other tags are about other things, so they may share an event. */
-import type { EventQuery } from '@goethe/core'
+/** Compares the stored queries of two waits. */
+import type { EventQuery, LogEvent } from '@goethe/core'
 
-interface Item {
-  readonly types: readonly string[] | undefined
-  readonly tags: string
+type Event = Pick<LogEvent, 'type' | 'tags'>
+
+/** True if both queries match the event by the same tags. Waits with other tags are about other things. */
+export function matchAlike(event: Event, one: string, other: string): boolean {
+  const own = matchingTags(event, one)
+  return matchingTags(event, other).some((tags) => own.includes(tags))
 }
 
-export function sharesTags(one: string, other: string): boolean {
-  return itemsOf(one).some(({ tags }) => itemsOf(other).some((item) => item.tags === tags))
-}
-
-/** True if the wider query has the same tags as the narrow one, and all of its types. */
-export function covers(wider: string, narrow: string): boolean {
-  return itemsOf(narrow).every((own) =>
-    itemsOf(wider).some(
-      ({ types, tags }) =>
-        tags === own.tags &&
-        (types === undefined || own.types?.every((type) => types.includes(type)) === true),
-    ),
-  )
-}
-
-function itemsOf(query: string): Item[] {
+/** One text for each item of the query that matches the event. */
+function matchingTags(event: Event, query: string): string[] {
   return [JSON.parse(query) as EventQuery]
     .flat()
-    .map(({ types, tags = [] }) => ({ types, tags: JSON.stringify([...new Set(tags)].sort()) }))
+    .filter(({ types }) => types === undefined || types.some((type) => type === event.type))
+    .filter(({ tags = [] }) => tags.every((tag) => event.tags.includes(tag)))
+    .map(({ tags = [] }) => JSON.stringify([...new Set(tags)].sort()))
 }
