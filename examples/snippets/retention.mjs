@@ -10,7 +10,7 @@ for (const time of ['-9d', '-8d', '-2d', '-1d']) await log.append('sales', 'Faus
 const { count } = await log.trim('sales', { before: '-7d' })
 console.log(count, 'events removed') //=> 2 events removed
 
-// … or let the log do it: here, all events older than 30 days or beyond the newest million.
+// … or let the log do it: here, all events older than 30 days or before the last million.
 await log.setRetention('sales', { ageMs: 30 * 24 * 3_600_000, count: 1_000_000 })
 //#endregion
 

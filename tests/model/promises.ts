@@ -75,6 +75,7 @@ export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
   'The CLI leaves no root-owned files': 'packages/cli/src/opening/other-user.int.test.ts',
   'A workflow appends once': 'packages/workflows/src/generated.slow.test.ts',
   'A replay takes the same path': 'packages/workflows/src/generated.slow.test.ts',
+  "A run's past is fixed": 'tests/bank/bank.e2e.test.ts',
   'Stored results stay with their steps': 'tests/bank/bank.e2e.test.ts',
   'A cancellation ends the work': 'tests/bank/bank.e2e.test.ts',
   'One run harms no other': 'tests/bank/bank.e2e.test.ts',
