@@ -13,7 +13,7 @@ export class RepeatedRowError extends InputError {}
 
 const trimAdvice =
   'If the rows are new, pass --resume --add, which appends each row that the log lacks. ' +
-  'To continue an import whose first rows are trimmed, pass only --resume'
+  'To continue an import whose first rows are trimmed, pass --resume alone'
 
 /** Returns a function that takes the rows of a topic with events, and throws for the first one that it has or may have had. */
 export function refusingRepeats(
