@@ -78,7 +78,7 @@ function judgeDescription(
     [first?.id, first?.sequence, last.id, last.sequence, bytes],
     [left[0]?.id, left[0]?.sequence, newest.id, newest.sequence, bytesOf(left, span)],
   )
-  // Of a damaged event, or one that a failed write has hidden, the log knows only the id.
+  // The log knows only the id of an event that is damaged, or that a failed write has hidden.
   if (round.isDamaged || round.hasLostFile || round.isInterrupted) return
   for (const [place, event] of [
     [first, left[0]],
