@@ -3,7 +3,7 @@
  * converting between bytes and text. They have their own entry point because the generated messages
  * take a while to load.
  */
-export { bytesOfBase64, bytesOfHex } from './binary-text.js'
+export { bytesOfBase64, bytesOfHex } from './text/binary-text.js'
 export {
   checkJsonText,
   countValues,
@@ -11,8 +11,8 @@ export {
   parseExactText,
   textOfBody,
   utf8OfBody,
-} from './exact-json.js'
-export { isJson } from './json-check.js'
+} from './text/exact-json.js'
+export { isJson } from './text/json-check.js'
 export {
   compactJson,
   elementsOfJson,
@@ -21,7 +21,7 @@ export {
   membersOfJson,
   quoteJsonMembers,
   stringOfJson,
-} from './json-text.js'
-export { base64Of, onOneLine, textOf } from './payload-text.js'
-export { encodingBytes, encodingOf } from './text-encoding.js'
-export { envelopeProblem, envelopeProblemOfBytes } from './envelope.js'
+} from './text/json-text.js'
+export { base64Of, onOneLine, textOf } from './text/payload-text.js'
+export { encodingBytes, encodingOf } from './text/text-encoding.js'
+export { envelopeProblem, envelopeProblemOfBytes } from './text/envelope.js'

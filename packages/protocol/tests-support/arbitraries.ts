@@ -19,13 +19,13 @@ import {
 import { create, toBinary } from '@bufbuild/protobuf'
 import { crc32 } from 'node:zlib'
 import fc from 'fast-check'
-import type { SentAppend, StreamedAppend } from '../src/append-codec.js'
-import type { SentConflict } from '../src/conflict-codec.js'
-import type { ConsumeCommand, ConsumeReport } from '../src/consume-codec.js'
+import type { SentAppend, StreamedAppend } from '../src/codecs/append-codec.js'
+import type { SentConflict } from '../src/codecs/conflict-codec.js'
+import type { ConsumeCommand, ConsumeReport } from '../src/codecs/consume-codec.js'
 import { ConsumeOpenSchema } from '../src/gen/goethe/v1/consume_pb.js'
 import { EventBlockSchema } from '../src/gen/goethe/v1/read_pb.js'
-import type { StreamedReceipt } from '../src/outcome-codec.js'
-import type { ReadMessage } from '../src/read-codec.js'
+import type { StreamedReceipt } from '../src/codecs/outcome-codec.js'
+import type { ReadMessage } from '../src/codecs/read-codec.js'
 
 /** Any text that UTF-8 can carry, with what decoders like to swallow. */
 export const text: fc.Arbitrary<string> = fc.oneof(

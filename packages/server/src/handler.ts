@@ -15,8 +15,8 @@ import {
   urlsOf,
 } from './http/mounted/node-exchange.js'
 import { OpenResponses } from './http/mounted/open-responses.js'
-import { problemOf } from './http/problem.js'
-import { stoppingError } from './http/stopping.js'
+import { problemOf } from './http/call/problem.js'
+import { stoppingError } from './http/call/stopping.js'
 import type { MountedRequest } from './server-context.js'
 import { startParts } from './server-parts.js'
 import { StepStack } from './step-stack.js'

@@ -57,7 +57,7 @@ export const mutants: readonly Mutant[] = [
     file: 'packages/server/src/auth/tickets.ts',
     before: "rights: ['read'] }], expiresAtMs: until }",
     after: "rights: ['read'] }] }",
-    tests: ['packages/server/src/http/ticket-route.int.test.ts'],
+    tests: ['packages/server/src/http/access/ticket-route.int.test.ts'],
   },
   {
     name: 'a running projection goes on in another history',

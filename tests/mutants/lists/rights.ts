@@ -66,7 +66,7 @@ export const mutants: Mutant[] = [
     file: 'packages/server/src/auth/tickets.ts',
     before: "rights: ['read']",
     after: "rights: ['read', 'consume']",
-    tests: ['packages/server/src/http/ticket-route.int.test.ts'],
+    tests: ['packages/server/src/http/access/ticket-route.int.test.ts'],
   },
   {
     name: 'a caller may have an empty name',

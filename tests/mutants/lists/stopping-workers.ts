@@ -103,10 +103,10 @@ export const mutants: Mutant[] = [
   {
     name: 'timeouts run while a server stops',
     promise: 'Ordered consumers keep the order',
-    file: 'packages/server/src/http/consumer-routes.ts',
+    file: 'packages/server/src/http/consumers/consumer-routes.ts',
     before: "'preClose'",
     after: "'onClose'",
-    tests: ['packages/server/src/http/consumer-routes.int.test.ts'],
+    tests: ['packages/server/src/http/consumers/consumer-routes.int.test.ts'],
     title: 'a stopping server ends',
   },
 ]

@@ -54,9 +54,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a client lets an earlier server ignore limitEach',
     promise: 'Limits hold',
-    file: 'packages/protocol/src/consume-open.ts',
+    file: 'packages/protocol/src/codecs/consume-open.ts',
     before: 'isSet(name) && !known.includes(name)',
     after: "isSet(name) && name !== 'limitEach' && !known.includes(name)",
-    tests: ['packages/protocol/src/consume-open.test.ts'],
+    tests: ['packages/protocol/src/codecs/consume-open.test.ts'],
   },
 ]

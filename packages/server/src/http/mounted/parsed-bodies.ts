@@ -4,7 +4,7 @@ import { ArgumentError } from '@goethe/core'
 import { isBytes } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Mount } from '../../server-context.js'
-import { contentTypeOf, isStoredAsUtf8 } from '../content-type.js'
+import { contentTypeOf, isStoredAsUtf8 } from '../bodies/content-type.js'
 
 /** Register this before `admitBodies`, so that the limits apply to the restored bytes. */
 export function restoreBodies(app: FastifyInstance, mount: Mount): void {

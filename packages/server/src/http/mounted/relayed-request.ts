@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { Readable } from 'node:stream'
 import { GoetheError } from '@goethe/core'
-import { problemOf } from '../problem.js'
+import { problemOf } from '../call/problem.js'
 import type { RelayedResponse } from './relayed-response.js'
 
 type NextChunk = () => Promise<{ value?: Uint8Array | undefined }>

@@ -1,7 +1,7 @@
 /** A mounted handler shares its origin and its cookies with the application. These guards follow from that. */
 import { GoetheError } from '@goethe/core'
 import type { FastifyInstance } from 'fastify'
-import { isSameOrigin } from '../origin.js'
+import { isSameOrigin } from '../access/origin.js'
 import { protection } from '../streams/stream-answers.js'
 
 /** No browser runs these types. A comma could add a second type, which browsers would prefer. */

@@ -17,12 +17,12 @@ import {
   tailOf,
 } from '@goethe/durable-streams'
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { noteFailedStream } from '../answer-errors.js'
-import { endOf } from '../call-end.js'
-import { becomeStream } from '../call.js'
-import { oneAhead } from '../event-feed.js'
-import { countRead } from '../read-routes.js'
-import { stoppingError } from '../stopping.js'
+import { noteFailedStream } from '../call/answer-errors.js'
+import { endOf } from '../call/call-end.js'
+import { becomeStream } from '../call/call.js'
+import { oneAhead } from '../read/event-feed.js'
+import { countRead } from '../read/read-routes.js'
+import { stoppingError } from '../call/stopping.js'
 import type { ServerContext } from '../../server-context.js'
 import { placeHeaders } from './stream-answers.js'
 

@@ -1,7 +1,7 @@
 /** The headers of answers to requests for streams. */
 import { type LivePage, StreamRefusal, offsetOf } from '@goethe/durable-streams'
 import type { FastifyInstance, FastifyReply } from 'fastify'
-import { problemOf } from '../problem.js'
+import { problemOf } from '../call/problem.js'
 
 export const protection = {
   // A browser must not run a stream that is a web page as a page of this server.

@@ -1,0 +1,109 @@
+/** The requests that change a cursor. A client and a forwarding member send the same ones. */
+import { create } from '@bufbuild/protobuf'
+import type { EventReference, Position } from '@goethe/core'
+import {
+  type CheckedCursor,
+  type CheckedQuery,
+  type CursorWrites,
+  checkPosition,
+  checkReference,
+  holdFields,
+  isOverSeveral,
+} from '@goethe/core/internal'
+import { positionToMessage } from '../convert/convert.js'
+import { queryToMessage } from '../convert/event-query.js'
+import * as messages from '../messages.js'
+import type { Send } from './operation.js'
+import { eventLogMethods as methods } from '../services/service.js'
+
+/** Identifies a cursor in a request. */
+export interface CursorName {
+  /** The name of its topics, as the log stores it. */
+  readonly topic: string
+  readonly consumer: string
+  readonly hold?: CheckedCursor['hold']
+}
+
+/** Changes a cursor with the methods of the gRPC service. */
+export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
+  return {
+    async begin(from, signal) {
+      const request = openCursorRequest(cursor, from, cursor.match)
+      request.skipTrimmed = cursor.skipTrimmed
+      const { id, sequence, session } = await send(methods.openCursor, request, signal)
+      return { id, sequence: Number(sequence), session: Number(session) }
+    },
+    async commit(event, ownSession, point) {
+      const request = commitCursorRequest(
+        cursor,
+        event,
+        ownSession === undefined ? ownSession : BigInt(ownSession),
+      )
+      if (point !== undefined) request.point = point
+      if (ownSession === undefined) request.match = queryToMessage(cursor.match)
+      request.refusePassed = true
+      const { session } = await send(methods.commitCursor, request)
+      return Number(session)
+    },
+    async seek(position) {
+      const { session } = await send(methods.seekCursor, seekCursorRequest(cursor, position))
+      return Number(session)
+    },
+    async saveStart(from) {
+      const request = openCursorRequest(cursor, from, cursor.match)
+      request.ifUnused = true
+      await send(methods.openCursor, request)
+    },
+    async delete() {
+      const { topic, consumer } = cursor
+      const request = create(messages.DeleteCursorRequestSchema, { topic, consumer })
+      await send(methods.deleteCursor, request)
+    },
+  }
+}
+
+export function openCursorRequest(
+  cursor: CursorName,
+  from: Position | undefined,
+  match?: CheckedQuery,
+): messages.OpenCursorRequest {
+  return create(messages.OpenCursorRequestSchema, {
+    ...named(cursor),
+    match: queryToMessage(match),
+    ...(from !== undefined && { from: positionToMessage(from) }),
+  })
+}
+
+/** `session`: the session under which the caller owns the cursor; undefined takes it over. */
+export function commitCursorRequest(
+  cursor: CursorName,
+  event: EventReference,
+  session: bigint | undefined,
+): messages.CommitCursorRequest {
+  const { id, sequence } = checkReference(event, cursor.topic)
+  return create(messages.CommitCursorRequestSchema, {
+    ...named(cursor),
+    id,
+    sequence: BigInt(sequence),
+    ...(session !== undefined && { session }),
+  })
+}
+
+export function seekCursorRequest(
+  cursor: CursorName,
+  position: Position,
+): messages.SeekCursorRequest {
+  checkPosition(position, !isOverSeveral(cursor.topic))
+  return create(messages.SeekCursorRequestSchema, {
+    ...named(cursor),
+    position: positionToMessage(position),
+  })
+}
+
+function named({
+  topic,
+  consumer,
+  hold,
+}: CursorName): Omit<CursorName, 'hold'> & ReturnType<typeof holdFields> {
+  return { topic, consumer, ...holdFields(hold) }
+}

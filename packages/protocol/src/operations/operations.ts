@@ -1,0 +1,366 @@
+/**
+ * The table of operations. The gRPC client, the gRPC server and the forwarding in a cluster all work
+ * from it. CONTRIBUTING.md says how to add one.
+ */
+import { create } from '@bufbuild/protobuf'
+import {
+  ArgumentError,
+  type HistogramOptions,
+  type Position,
+  type TrimOptions,
+  systemClock,
+} from '@goethe/core'
+import {
+  checkConsistencyOptions,
+  checkCursors,
+  checkDeleteOptions,
+  checkHistory,
+  checkQuery,
+  checkRedact,
+  checkReplay,
+  checkRetention,
+  checkSeek,
+  checkSelector,
+  checkTopics,
+  checkTrim,
+  exactHistogram,
+  exactTrim,
+  hasConditions,
+  isTimePosition,
+  listPageDefault,
+  nameBytes,
+  textOfTime,
+  warnOfRedaction,
+  withJson,
+} from '@goethe/core/internal'
+import {
+  bucketFromMessage,
+  bucketToMessage,
+  consistencyFromMessage,
+  consistencyToMessage,
+  cursorFromMessage,
+  cursorToMessage,
+  eventFromMessage,
+  eventToMessage,
+  nearestFromMessage,
+  nearestToMessage,
+  positionInputFromMessage,
+  positionToMessage,
+  readTopicsFromMessage,
+  replayFromMessage,
+  retentionFromMessage,
+  retentionToMessage,
+  selectorFromMessage,
+  selectorToMessage,
+  timeToMessage,
+  topicFromMessage,
+  topicToMessage,
+  trimFromMessage,
+  trimToMessage,
+} from '../convert/convert.js'
+import { queryFromMessage, queryToMessage } from '../convert/event-query.js'
+import * as messages from '../messages.js'
+import { notEmpty } from '../errors/not-empty.js'
+import { unknownToServer } from '../errors/older-server.js'
+import { type ArgumentsOf, type Operation, type OperationName, operation } from './operation.js'
+import { runScheduledOperation, scheduledOperation } from './scheduled-operation.js'
+import { eventLogMethods as methods } from '../services/service.js'
+import { conditionalDeletion } from './conditional-deletion.js'
+import { consumerOperations } from './consumer-operations.js'
+import { projectionOperations } from './projection-operations.js'
+
+const table = {
+  seek: operation('seek', methods.seek, {
+    kind: 'read',
+    request(topics, position, options = {}) {
+      const { start, nearest, comparesTimes, consistency } = checkSeek(topics, position, options)
+      // A server of release 0.13 ignores `topics` and `match`, but refuses a time. So a client sends them only with one.
+      const isTime = typeof start === 'bigint' && isTimePosition(position)
+      return create(messages.SeekRequestSchema, {
+        ...(typeof topics === 'string' ? { topic: topics } : { topics: selectorToMessage(topics) }),
+        position: isTime
+          ? timeToMessage(textOfTime(start, comparesTimes))
+          : positionToMessage(start),
+        match: queryToMessage(checkQuery(options.match)),
+        nearest: nearestToMessage(nearest),
+        consistency: consistencyToMessage(consistency),
+      })
+    },
+    async serve(log, { topic, topics, position, match, nearest, consistency }) {
+      const at = notEmpty(positionInputFromMessage(position), 'The position')
+      if (topics !== undefined && topic !== '')
+        throw new ArgumentError("'topic' and 'topics' cannot be combined; pass one of them")
+      const event = await log.seek(readTopicsFromMessage(topics) ?? topic, at, {
+        match: queryFromMessage(match),
+        nearest: nearestFromMessage(nearest),
+        consistency: consistencyFromMessage(consistency),
+      })
+      return create(messages.SeekResponseSchema, event && { event: eventToMessage(event) })
+    },
+    result: ({ event }) => event && eventFromMessage(event),
+  }),
+
+  topics: operation('topics', methods.listTopics, {
+    kind: 'read',
+    request(options = {}) {
+      const { prefix, after = '', limit, trimmedAfter, deletedAfter } = checkTopics(options)
+      return create(messages.ListTopicsRequestSchema, {
+        prefix,
+        after,
+        limit,
+        ...(trimmedAfter !== undefined && { trimmedAfter }),
+        ...(deletedAfter !== undefined && { deletedAfter }),
+      })
+    },
+    async serve(log, { prefix, after, limit, trimmedAfter, deletedAfter }) {
+      const topics = await log.topics({
+        prefix,
+        trimmedAfter,
+        deletedAfter,
+        limit: limit || listPageDefault,
+        ...(after !== '' && { after }),
+      })
+      return create(messages.ListTopicsResponseSchema, {
+        topics,
+        onlyTrimmed: (trimmedAfter ?? deletedAfter) !== undefined,
+      })
+    },
+    result({ topics, onlyTrimmed }, { trimmedAfter, deletedAfter }) {
+      if ((trimmedAfter ?? deletedAfter) === undefined || onlyTrimmed) return topics
+      throw unknownToServer("the options 'trimmedAfter' and 'deletedAfter'")
+    },
+  }),
+
+  describe: operation('describe', methods.describeTopic, {
+    kind: 'read',
+    request(topic, options) {
+      nameBytes('topic', topic)
+      const consistency = consistencyToMessage(checkConsistencyOptions(options))
+      return create(messages.DescribeTopicRequestSchema, { topic, consistency })
+    },
+    async serve(log, { topic, consistency }) {
+      const options = { consistency: consistencyFromMessage(consistency) }
+      return topicToMessage(await log.describe(topic, options))
+    },
+    result: (response) => withJson(topicFromMessage(response)),
+  }),
+
+  histogram: operation('histogram', methods.histogram, {
+    kind: 'read',
+    request(topics, options = {}) {
+      const exact = exactHistogram(options)
+      checkSelector(topics)
+      return create(messages.HistogramRequestSchema, {
+        topics: selectorToMessage(topics),
+        ...exact,
+      })
+    },
+    async serve(log, { topics, from, to, since, until, interval, timeZone }) {
+      const buckets = await log.histogram(
+        notEmpty(selectorFromMessage(topics), "The field 'topics'"),
+        {
+          from,
+          to,
+          since,
+          until,
+          timeZone,
+          ...(interval !== '' && {
+            interval: interval as NonNullable<HistogramOptions['interval']>,
+          }),
+        },
+      )
+      return create(messages.HistogramResponseSchema, {
+        buckets: buckets.map(bucketToMessage),
+        knowsPeriods: true,
+        byTime: true,
+      })
+    },
+    result({ buckets, knowsPeriods }, { since, until, timeZone }) {
+      if (knowsPeriods || (since ?? until ?? timeZone) === undefined)
+        return buckets.map(bucketFromMessage)
+      throw unknownToServer("'since', 'until' and 'timeZone' in a histogram")
+    },
+  }),
+
+  cursors: operation('cursors', methods.listCursors, {
+    kind: 'read',
+    request(options = {}) {
+      const { topic = '', after, limit } = checkCursors(options)
+      return create(messages.ListCursorsRequestSchema, { topic, limit, ...(after && { after }) })
+    },
+    async serve(log, { topic, limit, after }) {
+      const cursors = await log.cursors({
+        limit: limit || listPageDefault,
+        ...(topic !== '' && { topic }),
+        ...(after !== undefined && { after: { topic: after.topic, consumer: after.consumer } }),
+      })
+      return create(messages.ListCursorsResponseSchema, { cursors: cursors.map(cursorToMessage) })
+    },
+    result: ({ cursors }) => cursors.map((cursor) => withJson(cursorFromMessage(cursor))),
+  }),
+
+  history: operation('history', methods.history, {
+    kind: 'read',
+    request(options) {
+      const { at } = checkHistory(options)
+      const includes = options?.includes ?? ''
+      return create(messages.HistoryRequestSchema, {
+        includes,
+        now: options?.now === true,
+        ...(at !== undefined && { at }),
+        ...(options?.of !== undefined && { of: selectorToMessage(options.of) }),
+      })
+    },
+    async serve(log, request) {
+      const options = {
+        at: request.at,
+        includes: request.includes || undefined,
+        of: readTopicsFromMessage(request.of),
+        now: request.now,
+      }
+      const { point, includes, removals = '', nowMs } = await log.history(options)
+      return create(messages.HistoryResponseSchema, {
+        point,
+        removals,
+        ...(includes !== undefined && { includes }),
+        ...(nowMs !== undefined && { nowMs: BigInt(nowMs) }),
+      })
+    },
+    result: ({ point, includes, removals, nowMs }) => ({
+      point,
+      includes,
+      ...(removals !== '' && { removals }),
+      ...(nowMs !== undefined && { nowMs: Number(nowMs) }),
+    }),
+  }),
+
+  scheduled: scheduledOperation,
+  runScheduled: runScheduledOperation,
+
+  ...projectionOperations,
+  ...consumerOperations,
+
+  trim: operation('trim', methods.trimTopic, {
+    kind: 'write',
+    request(topic, options) {
+      const exact = exactTrim(options, systemClock())
+      const first = checkTrim(topic, exact)
+      const isTime = first.type === 'id' && isTimePosition(options.before)
+      return create(messages.TrimTopicRequestSchema, {
+        topic,
+        before: isTime
+          ? timeToMessage(textOfTime(first.id))
+          : positionToMessage(exact.before as Position),
+      })
+    },
+    async serve(log, { topic, before }) {
+      const at = notEmpty(positionInputFromMessage(before), "The field 'before'")
+      return trimToMessage(await log.trim(topic, { before: at as TrimOptions['before'] }))
+    },
+    result: trimFromMessage,
+  }),
+
+  replayDeadLetters: operation('replayDeadLetters', methods.replayDeadLetters, {
+    kind: 'write',
+    request(topic, options = {}) {
+      const { match, limit } = checkReplay(topic, options)
+      return create(messages.ReplayDeadLettersRequestSchema, {
+        topic,
+        match: queryToMessage(match),
+        consumer: options.consumer ?? '',
+        within: (options.within ?? []).map(selectorToMessage),
+        ...(limit !== Infinity && { limit: BigInt(limit) }),
+      })
+    },
+    async serve(log, { topic, match, consumer, limit, within }) {
+      const { count, unknown, refused } = await log.replayDeadLetters(topic, {
+        match: queryFromMessage(match),
+        ...(consumer !== '' && { consumer }),
+        ...(limit !== undefined && { limit: Number(limit) }),
+        ...(within.length > 0 && { within: within.map((topics) => selectorFromMessage(topics)!) }),
+      })
+      return create(messages.ReplayDeadLettersResponseSchema, {
+        count: BigInt(count),
+        unknown: BigInt(unknown),
+        refused: BigInt(refused?.count ?? 0),
+        refusalReason: refused?.reason ?? '',
+      })
+    },
+    result: replayFromMessage,
+  }),
+
+  redact: operation('redact', methods.redactEvents, {
+    kind: 'write',
+    request(topics, options) {
+      const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+      return create(messages.RedactEventsRequestSchema, {
+        topics: selectorToMessage(topics),
+        match: queryToMessage(query),
+        settings: { reason, keepTags, dryRun, refuseOtherTags: options.keepTags === undefined },
+      })
+    },
+    async serve(log, { topics, match, reason, settings }) {
+      const warnings: string[] = []
+      const keepTags = settings?.keepTags ?? []
+      const { count } = await log.redact(
+        notEmpty(selectorFromMessage(topics), "The field 'topics'"),
+        {
+          match: notEmpty(queryFromMessage(match), "The field 'match'"),
+          reason: settings?.reason || reason,
+          keepTags: settings?.refuseOtherTags && keepTags.length === 0 ? undefined : keepTags,
+          dryRun: settings?.dryRun,
+          onWarning: (text) => void warnings.push(text),
+        },
+      )
+      return create(messages.RedactEventsResponseSchema, { count: BigInt(count), warnings })
+    },
+    result: ({ count }) => ({ count: Number(count) }),
+    warn: ({ warnings }, { log, args: [, options] }) => warnOfRedaction(log, options, warnings),
+  }),
+
+  setRetention: operation('setRetention', methods.setRetention, {
+    kind: 'write',
+    request(topic, retention) {
+      const kept = retentionToMessage(checkRetention(retention))
+      nameBytes('topic', topic)
+      return create(messages.SetRetentionRequestSchema, {
+        topic,
+        ...(kept !== undefined && { retention: kept }),
+      })
+    },
+    async serve(log, { topic, retention }) {
+      await log.setRetention(topic, retentionFromMessage(retention))
+      return create(messages.SetRetentionResponseSchema)
+    },
+    result: () => undefined,
+  }),
+
+  deleteTopic: operation('deleteTopic', methods.deleteTopic, {
+    kind: 'write',
+    request(topic, options) {
+      if (hasConditions(checkDeleteOptions(options)))
+        throw new ArgumentError('DeleteTopic has no conditions; send DeleteTopicIf')
+      nameBytes('topic', topic)
+      return create(messages.DeleteTopicRequestSchema, { topic })
+    },
+    async serve(log, { topic }) {
+      await log.deleteTopic(topic)
+      return create(messages.DeleteTopicResponseSchema)
+    },
+    result: () => undefined,
+  }),
+}
+
+/** Each operation of `EventLogApi`, by the name of its method there. */
+export const operations: { readonly [Name in OperationName]: Operation<Name> } = table
+
+/** The operation with which a caller sends a call. Throws ArgumentError for wrong conditions of a deletion. */
+export function operationFor<Name extends OperationName>(
+  name: Name,
+  args: ArgumentsOf<Name>,
+): Operation<Name> {
+  const isConditional =
+    name === 'deleteTopic' &&
+    hasConditions(checkDeleteOptions((args as ArgumentsOf<'deleteTopic'>)[1]))
+  return isConditional ? (conditionalDeletion as unknown as Operation<Name>) : operations[name]
+}

@@ -1,0 +1,156 @@
+/**
+ * Formats events as a body without end: as server-sent events or JSON lines. The connection pulls
+ * the text, so a slow reader costs only the memory for what is in flight to it.
+ */
+import { type Clock, type LogEvent, isGoetheError } from '@goethe/core'
+import { carriedMs, textOfPeriodEvent } from '@goethe/core/internal'
+import { type PayloadFormat, eventJson } from '../call/event-json.js'
+import { problemOf } from '../call/problem.js'
+import { type Continuity, highestIdOf } from '../../store/read-continuity.js'
+import { stoppingError } from '../call/stopping.js'
+
+interface FeedOptions {
+  format: 'sse' | 'ndjson'
+  payload: PayloadFormat
+  clock: Clock
+  /** The interval of heartbeats on a quiet feed. Undefined for a feed that ends by itself. */
+  heartbeatMs: number | undefined
+  /** The id after which the feed begins, if it is known. Clients that reconnect continue there. */
+  beginsAfter?: bigint | undefined
+  /** The id that the feed sends if it is complete without any event. */
+  closingId?: bigint | undefined
+  /** Follows each id of server-sent events. */
+  idSuffix?: string | undefined
+  /** True for a period in time order. A browser then needs the time of an event out of order to continue behind it. */
+  isInTimeOrder?: boolean | undefined
+  /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
+  continuity?: Continuity | undefined
+  /** Fires when the server stops. The feed then says so and ends. */
+  stopping: AbortSignal
+  /** Called with the events that are sent to this reader. */
+  onRead(events: readonly LogEvent[]): void
+  /** Called with the error that ended the feed early. */
+  onError(error: unknown): void
+}
+
+/** A chunk is passed to the connection once it has this many characters. */
+export const chunkLength = 64 * 1024
+
+/**
+ * For the stream of a feed: buffers one chunk for each connection. The default is 16, and each chunk
+ * has at least one event.
+ */
+export const oneAhead = { highWaterMark: 1 }
+
+/** How long a browser waits before it reconnects. */
+const retryMs = 1000
+
+const newline = '\n'
+
+export async function* eventFeed(
+  batches: AsyncIterableIterator<LogEvent[]>,
+  options: FeedOptions,
+): AsyncGenerator<string> {
+  const { format, continuity, stopping, onRead, onError } = options
+  const text = format === 'sse' ? sseText : lineText
+  const follows = options.heartbeatMs !== undefined
+  let { closingId } = options
+  try {
+    // The client waits for the headers, which are sent with the first bytes.
+    if (format === 'sse') yield headText(options)
+    else if (follows) yield ''
+    for await (const events of withHeartbeats(batches, options)) {
+      if (events === undefined) {
+        yield format === 'sse' ? ': heartbeat\n\n' : newline
+        continue
+      }
+      closingId = undefined
+      onRead(events)
+      const point = continuity && (await continuity.pointOf(highestIdOf(events)))
+      let chunk = point !== undefined && format === 'sse' ? `point: ${point}\n\n` : ''
+      for (const event of events) {
+        chunk += text(event, options)
+        if (chunk.length < chunkLength) continue
+        yield chunk
+        chunk = ''
+      }
+      if (chunk !== '') yield chunk
+    }
+    await continuity?.check()
+    if (closingId !== undefined) yield `id: ${closingId}${options.idSuffix ?? ''}\n\n`
+  } catch (error) {
+    if (stopping.aborted || isGoetheError(error, 'GOETHE_CLOSED')) {
+      // A feed that ends by itself must not look complete. A live reader continues on another server, after its last id.
+      if (!follows) yield problemText(stopping.aborted ? stoppingError() : error, format)
+      else if (format === 'sse') yield ': the server stops\n\n'
+      return
+    }
+    const isAborted = isGoetheError(error, 'GOETHE_ABORTED')
+    // A caller that may no longer read gets the reason. Other callers that abort the feed have gone
+    // away.
+    if (isAborted && !isGoetheError(error.cause)) return
+    if (!isAborted) onError(error)
+    yield problemText(isAborted ? error.cause : error, format)
+  }
+}
+
+function problemText(error: unknown, format: FeedOptions['format']): string {
+  const { body } = problemOf(error)
+  return format === 'sse' ? `event: problem\ndata: ${body}\n\n` : `{"problem":${body}}\n`
+}
+
+/** Yields the batches, and undefined whenever none has arrived for `heartbeatMs`. */
+async function* withHeartbeats(
+  batches: AsyncIterableIterator<LogEvent[]>,
+  { clock, heartbeatMs }: FeedOptions,
+): AsyncGenerator<LogEvent[] | undefined> {
+  try {
+    for (;;) {
+      const next = batches.next()
+      // Adds only one listener to `next`, which may stay pending for days on a quiet topic. Racing
+      // it with each heartbeat would add a listener every time.
+      let wake = (): void => undefined
+      let settled = false
+      const onSettled = (): void => {
+        settled = true
+        wake()
+      }
+      next.then(onSettled, onSettled)
+      while (!settled) {
+        let cancel = (): void => undefined
+        await new Promise<void>((resolve) => {
+          wake = resolve
+          if (heartbeatMs !== undefined) cancel = clock.setTimer(resolve, heartbeatMs)
+        })
+        cancel()
+        if (!settled) yield undefined
+      }
+      const result = await next
+      if (result.done) return
+      yield result.value
+    }
+  } finally {
+    await batches.return?.()
+  }
+}
+
+/**
+ * Returns the first block. It has no event, but an id if one is known. A browser that loses its
+ * connection before the first event sends this id as `Last-Event-ID`, and so misses no event.
+ * Browsers skip the field `heartbeat`; other clients learn from it after which silence the
+ * connection is lost.
+ */
+function headText({ beginsAfter, heartbeatMs, idSuffix = '' }: FeedOptions): string {
+  const heartbeat = heartbeatMs === undefined ? '' : `heartbeat: ${heartbeatMs}\n`
+  const id = beginsAfter === undefined ? '' : `id: ${beginsAfter}${idSuffix}\n`
+  return `retry: ${retryMs}\n${heartbeat}${id}\n`
+}
+
+function sseText(event: LogEvent, { payload, isInTimeOrder, idSuffix = '' }: FeedOptions): string {
+  const needsTime = isInTimeOrder === true && carriedMs(event.attributes) !== undefined
+  return `id: ${needsTime ? textOfPeriodEvent(event) : event.id}${idSuffix}\ndata: ${eventJson(event, payload)}\n\n`
+}
+
+function lineText(event: LogEvent, { payload }: FeedOptions): string {
+  return `${eventJson(event, payload)}\n`
+}

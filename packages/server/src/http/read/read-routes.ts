@@ -1,0 +1,228 @@
+/** Reads events as JSON pages, JSON lines or server-sent events. */
+import { Readable } from 'node:stream'
+import {
+  GoetheError,
+  type LogEvent,
+  type ReadOptions,
+  type ReadTopics,
+  type TopicSelector,
+} from '@goethe/core'
+import { abortedError, isPeriod, logOrderKey } from '@goethe/core/internal'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { continuityOf } from '../../store/read-continuity.js'
+import type { ServedLog } from '../../store/served-log.js'
+import type { ServerContext } from '../../server-context.js'
+import { noteFailedStream } from '../call/answer-errors.js'
+import { becomeStream, logOf } from '../call/call.js'
+import { endOf } from '../call/call-end.js'
+import { eventFeed, oneAhead } from './event-feed.js'
+import type { PayloadFormat } from '../call/event-json.js'
+import { sendPage } from './event-page.js'
+import { checkLowStart } from './low-start.js'
+import { cloudEventsPage, jsonPage } from './page-format.js'
+import { type ReadParameters, exactRead, hasMovingStart } from './read-options.js'
+import { object, topicParams } from '../parameters/schemas.js'
+import { readAnswers, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
+import { type Warnings, warnCaller } from '../call/answer-warning.js'
+import { closingId, isFinished } from './finished-streams.js'
+
+interface ReadQuery extends ReadParameters {
+  point?: string
+  payload: PayloadFormat
+  topic?: string[]
+  prefix?: string
+}
+
+export function readRoutes(app: FastifyInstance, context: ServerContext): void {
+  app.get<{ Params: { topic: string }; Querystring: ReadQuery }>(
+    '/topics/:topic/events',
+    {
+      config: { acceptsTicket: true },
+      schema: {
+        operationId: 'readTopic',
+        summary: 'Read a topic',
+        tags: ['events'],
+        params: topicParams,
+        querystring: object({ ...readProperties, ...ticketProperty }),
+        ...readAnswers,
+      },
+    },
+    (request, reply) => read(context, request, reply, oneTopic(request.params.topic)),
+  )
+  app.get<{ Querystring: ReadQuery }>(
+    '/events',
+    {
+      config: { acceptsTicket: true },
+      schema: {
+        operationId: 'read',
+        summary: 'Read all topics, those with a prefix, or some, in the order of the log',
+        tags: ['events'],
+        querystring: object({
+          ...topicsProperties,
+          ...readProperties,
+          ...ticketProperty,
+        }),
+        ...readAnswers,
+      },
+    },
+    (request, reply) => read(context, request, reply, topicsOf(request.query)),
+  )
+}
+
+export function topicsOf({ topic = [], prefix }: Pick<ReadQuery, 'topic' | 'prefix'>): ReadTopics {
+  const first = selectorOf({ topic: topic[0], prefix })
+  return topic.length > 1 ? topic : first
+}
+
+/** Returns the topics that a query selects: one, those with a prefix, or all. */
+export function selectorOf({
+  topic,
+  prefix,
+}: {
+  topic?: string | undefined
+  prefix?: string | undefined
+}): TopicSelector {
+  if (topic !== undefined && prefix !== undefined) {
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      "'topic' and 'prefix' cannot be combined; pass one of them",
+    )
+  }
+  if (topic !== undefined) return oneTopic(topic)
+  return prefix === undefined || prefix === '' ? '*' : { prefix }
+}
+
+/** Refuses '*', which would select all topics. Other paths do that. */
+export function oneTopic(topic: string): string {
+  if (topic !== '*') return topic
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    "A topic cannot have the name '*'; to read all topics, use /v1/events",
+  )
+}
+
+async function read(
+  context: ServerContext,
+  request: FastifyRequest<{ Querystring: ReadQuery }>,
+  reply: FastifyReply,
+  topics: ReadTopics,
+): Promise<FastifyReply> {
+  const { query } = request
+  const format = formatOf(request)
+  const lastEventId = request.headers['last-event-id'] as string | undefined
+  const stream = format === 'sse' ? { lastEventId } : undefined
+  let warned: Warnings = {}
+  const onWarning = (text: string): void => void (warned = warnCaller(reply, text))
+  const { options, range, idSuffix } = exactRead(query, stream, context.clock, {
+    scope: request,
+    onWarning,
+  })
+  const log = logOf(request)
+  const continuity = continuityOf(log, context, {
+    topics,
+    options: { ...options, signal: request.call.gone },
+    point: query.point,
+  })
+  if (continuity !== undefined) await continuity.check()
+  if (format === 'json' || format === 'cloudevents') {
+    const page = format === 'json' ? jsonPage(query.payload, warned) : cloudEventsPage
+    return sendPage(context, request, reply, { topics, options, continuity, format: page })
+  }
+  const isRepeated = Boolean(stream?.lastEventId)
+  if (
+    isRepeated &&
+    (await isFinished(log, topics, { ...options, signal: request.call.gone }, range))
+  )
+    return reply.code(204).header('cache-control', 'no-store').send()
+  const ending = new AbortController()
+  const signal = endOf(request, context, ending)
+  const { consistency, ...rest } = options
+  let reader = log.read(topics, { ...rest, signal })
+  // Must come before the first bytes, because the status of the response is sent with them.
+  if (consistency === 'linearizable') await log.confirm()
+  // Other servers on a database move the end without this one's knowledge.
+  else if (context.database !== undefined && needsEnd(options, format)) await log.confirm()
+  await checkLowStart(log, topics, range.from)
+  // The framework would read the whole feed, only to discard it.
+  if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
+  const start = hasMovingStart(query) && !isRepeated ? range.from : options.from
+  const beginsAfter = options.follow === true ? idBefore(start, log) : undefined
+  if (beginsAfter !== undefined && start === 'end') {
+    reader = log.read(topics, { ...rest, from: { after: beginsAfter }, signal })
+  }
+  const { call } = request
+  if (call.gone.aborted) throw abortedError(call.gone)
+  becomeStream(request, context)
+  if (options.follow === true) {
+    call.releaseAtEnd(context.admission.tail(topics))
+    call.releaseAtEnd(context.metrics.tail('http'))
+  }
+  if (continuity !== undefined) call.releaseAtEnd(continuity.watch((error) => ending.abort(error)))
+  const feed = eventFeed(reader.batches(), {
+    format,
+    beginsAfter,
+    idSuffix,
+    closingId: format === 'sse' ? closingId(log, options, range, context.clock.now()) : undefined,
+    isInTimeOrder: isPeriod(options) && options[logOrderKey] !== true,
+    continuity,
+    payload: query.payload,
+    clock: context.clock,
+    heartbeatMs: options.follow === true ? context.config.keepalive.timeMs : undefined,
+    stopping: context.stopping,
+    onRead: (events) => {
+      countRead(context, events)
+    },
+    onError: (error) => {
+      noteFailedStream(context, request, error)
+    },
+  })
+  return sendFeed(reply, format, Readable.from(feed, oneAhead))
+}
+
+/** Whether the response depends on the last id of the log, as its start or as its `closingId`. */
+function needsEnd({ from, until }: ReadOptions, format: ReadFormat): boolean {
+  return from === 'end' || (format === 'sse' && from !== undefined && until !== undefined)
+}
+
+function sendFeed(reply: FastifyReply, format: 'sse' | 'ndjson', feed: Readable): FastifyReply {
+  const type = format === 'sse' ? 'text/event-stream' : 'application/x-ndjson'
+  void reply.header('cache-control', 'no-store').header('x-accel-buffering', 'no')
+  return reply.type(`${type}; charset=utf-8`).send(feed)
+}
+
+/**
+ * Returns the id after which a followed stream begins, if it starts at the end or at a time. When
+ * the client reconnects, 'end' would mean a later event, and a relative time a later time. Other
+ * positions keep their meaning.
+ */
+function idBefore(from: ReadOptions['from'], log: ServedLog): bigint | undefined {
+  if (from === 'end') return log.status().lastId
+  if (typeof from !== 'bigint') return undefined
+  return from > 0n ? from - 1n : 0n
+}
+
+type ReadFormat = 'json' | 'cloudevents' | 'ndjson' | 'sse'
+
+/** Returns the response format that the client accepts. A read that follows is always a stream. */
+function formatOf(request: FastifyRequest<{ Querystring: ReadQuery }>): ReadFormat {
+  if (accepts(request, 'application/x-ndjson')) return 'ndjson'
+  const follows = request.query.follow === true
+  if (accepts(request, cloudEventsPage.mediaType)) {
+    if (!follows) return 'cloudevents'
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      "'follow' cannot be combined with a batch of CloudEvents; read the next batch instead, from " +
+        "after:<the last event's goetheid>",
+    )
+  }
+  return follows || accepts(request, 'text/event-stream') ? 'sse' : 'json'
+}
+
+export function accepts({ headers }: Pick<FastifyRequest, 'headers'>, mediaType: string): boolean {
+  return headers.accept?.includes(mediaType) === true
+}
+
+export function countRead({ metrics }: ServerContext, events: readonly LogEvent[]): void {
+  const bytes = events.reduce((sum, { payload }) => sum + payload.length, 0)
+  metrics.read('http', events.length, bytes)
+}

@@ -1,0 +1,118 @@
+/** The JSON Schemas of `topic-routes.ts`. */
+import {
+  byTimeProperty,
+  count,
+  idSchema,
+  object,
+  position,
+  queryItem,
+  time,
+} from '../parameters/schemas.js'
+
+export const topicsQuery = object({
+  trimmedAfter: {
+    type: 'string',
+    pattern: '^[0-9]{1,20}$',
+    description: 'Only topics from which an event after this id was trimmed',
+  },
+  deletedAfter: {
+    type: 'string',
+    pattern: '^[0-9]{1,20}$',
+    description:
+      'Instead of the existing topics, those that were deleted with an event after this id',
+  },
+  prefix: { type: 'string' },
+  after: { type: 'string', description: 'The last name of the previous page' },
+  limit: { type: 'integer', minimum: 1, maximum: 10_000 },
+})
+
+export const histogramQuery = object({
+  from: time,
+  to: time,
+  since: { ...time, description: `Counts only events at or after this. ${time.description}` },
+  until: { ...time, description: `Counts only events before this. ${time.description}` },
+  timeZone: {
+    type: 'string',
+    description: "Buckets that are wider than an hour follow this zone, such as 'Europe/Berlin'",
+  },
+  interval: { type: 'string', description: "Such as '1h', '1d', 'month' or 'year'" },
+  ...byTimeProperty,
+})
+
+const retentionCount = { type: 'integer', minimum: 1 }
+
+export const retentionSchema = object({
+  ageMs: retentionCount,
+  bytes: retentionCount,
+  count: retentionCount,
+})
+
+export const retentionBody = object({
+  ageMs: {
+    description: "Milliseconds, or a duration such as '30d'",
+    anyOf: [retentionCount, { type: 'string' }],
+  },
+  bytes: {
+    description: "Bytes, or a size such as '10GB'",
+    anyOf: [retentionCount, { type: 'string' }],
+  },
+  count: retentionCount,
+})
+
+export const trimBody = object({ before: position, ...byTimeProperty }, ['before'])
+
+export const deleteBody = object({
+  lastId: {
+    ...idSchema,
+    description: 'Deletes the topic only if this is the id of its last event',
+  },
+  ifUnused: {
+    type: 'boolean',
+    description:
+      'Deletes the topic only if it has no scheduled event and no cursor with a hold without bounds, and if no other hold keeps one of its events',
+  },
+})
+
+export const redactBody = object(
+  {
+    topics: {
+      ...object({ prefix: { type: 'string' } }, ['prefix']),
+      type: ['string', 'object'],
+      description: 'A topic, * for all, or {"prefix": "order-"}',
+    },
+    match: {
+      ...queryItem,
+      type: ['object', 'array'],
+      items: queryItem,
+      description: 'The events to redact, or several such items',
+    },
+    reason: { type: 'string', description: 'For readers of the events' },
+    keepTags: {
+      type: 'array',
+      items: { type: 'string' },
+      description:
+        'Names of the tags that stay: course keeps course:1. Pass it, perhaps empty, if the events have tags that match does not name',
+    },
+    dryRun: { type: 'boolean', description: 'Only count the events' },
+  },
+  ['topics', 'match', 'reason'],
+)
+
+const place = object({ id: idSchema, sequence: count, time: { type: 'string' } })
+
+export const topicSchema = object({
+  topic: { type: 'string' },
+  createdAt: { type: 'string', format: 'date-time' },
+  first: place,
+  last: place,
+  count,
+  bytes: count,
+  retention: { ...retentionSchema, type: ['object', 'null'] },
+})
+
+export const bucketsSchema = object({
+  buckets: {
+    type: 'array',
+    items: object({ start: { type: 'string', format: 'date-time' }, count, bytes: count }),
+  },
+})
