@@ -15,7 +15,7 @@ import {
   encodeAppends,
 } from './append-codec.js'
 import type { SentConflict } from './conflict-codec.js'
-import { selectorToMessage } from '../convert/convert.js'
+import { selectorToMessage } from '../convert/selectors.js'
 import {
   type AppendRequest,
   AppendRequestSchema,

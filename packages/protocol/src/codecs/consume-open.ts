@@ -11,7 +11,7 @@ import {
   optionsToQuery,
   parameterRows,
 } from '../consumer-options.js'
-import { positionFromMessage, positionToMessage } from '../convert/convert.js'
+import { positionFromMessage, positionToMessage } from '../convert/positions.js'
 import { queryFromMessage, queryToMessage } from '../convert/event-query.js'
 import { type ConsumeOpen, ConsumeOpenSchema } from '../gen/goethe/v1/consume_pb.js'
 import { unknownToServer } from '../errors/older-server.js'

@@ -6,7 +6,7 @@ import { runCount } from '../../../core/tests-support/seeds.js'
 import { error, factsOf, receipt, streamedReceipt } from '../../tests-support/arbitraries.js'
 import { anyBytes, cutsOf, expectDecision } from '../../tests-support/damage.js'
 import { among, unknownFields } from '../../tests-support/unknown-fields.js'
-import { receiptToMessage } from '../convert/convert.js'
+import { receiptToMessage } from '../convert/receipts.js'
 import { errorToMessage } from '../errors/error-details.js'
 import {
   type AppendResult,

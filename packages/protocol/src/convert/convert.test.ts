@@ -17,38 +17,39 @@ import {
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { id, number, payload, receipt, text } from '../../tests-support/arbitraries.js'
+import { consistencyFromMessage, consistencyToMessage } from './consistency.js'
 import {
-  bucketFromMessage,
-  bucketToMessage,
-  consistencyFromMessage,
-  consistencyToMessage,
   cursorFromMessage,
   cursorPositionFromMessage,
   cursorPositionToMessage,
   cursorToMessage,
-  durabilityFromMessage,
-  eventFromMessage,
-  eventToMessage,
+} from './cursors.js'
+import { eventFromMessage, eventToMessage } from './events.js'
+import {
   idOf,
   nearestFromMessage,
   nearestToMessage,
   positionFromMessage,
   positionToMessage,
+} from './positions.js'
+import {
   progressFromMessage,
   progressToMessage,
-  receiptFromMessage,
-  receiptToMessage,
+  verifyFromMessage,
+  verifyToMessage,
+} from './progress.js'
+import { durabilityFromMessage, receiptFromMessage, receiptToMessage } from './receipts.js'
+import { selectorFromMessage, selectorToMessage } from './selectors.js'
+import {
+  bucketFromMessage,
+  bucketToMessage,
   retentionFromMessage,
   retentionToMessage,
-  selectorFromMessage,
-  selectorToMessage,
   topicFromMessage,
   topicToMessage,
   trimFromMessage,
   trimToMessage,
-  verifyFromMessage,
-  verifyToMessage,
-} from './convert.js'
+} from './topics.js'
 import {
   DescribeTopicRequestSchema,
   DescribeTopicResponseSchema,

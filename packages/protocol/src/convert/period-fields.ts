@@ -9,7 +9,7 @@ import {
   nanoseconds,
   startBehind,
 } from '@goethe/core/internal'
-import { idOf, positionInputFromMessage, positionToMessage } from './convert.js'
+import { idOf, positionInputFromMessage, positionToMessage } from './positions.js'
 import type { PeriodPlaces, ReadRequest } from '../gen/goethe/v1/read_pb.js'
 
 /** Adds a period to a request whose `from` and `to` stand for it at a server of release 0.13. */

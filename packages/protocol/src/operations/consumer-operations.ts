@@ -10,7 +10,7 @@ import {
   withJson,
 } from '@goethe/core/internal'
 import { backlogFromMessage, backlogToMessage } from '../convert/consumer-backlog.js'
-import { selectorFromMessage, selectorToMessage } from '../convert/convert.js'
+import { selectorFromMessage, selectorToMessage } from '../convert/selectors.js'
 import { queryFromMessage, queryToMessage } from '../convert/event-query.js'
 import {
   limitDescriptionFromMessage,

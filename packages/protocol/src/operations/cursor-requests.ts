@@ -10,7 +10,7 @@ import {
   holdFields,
   isOverSeveral,
 } from '@goethe/core/internal'
-import { positionToMessage } from '../convert/convert.js'
+import { positionToMessage } from '../convert/positions.js'
 import { queryToMessage } from '../convert/event-query.js'
 import * as messages from '../messages.js'
 import type { Send } from './operation.js'

@@ -33,31 +33,31 @@ import {
   warnOfRedaction,
   withJson,
 } from '@goethe/core/internal'
+import { consistencyFromMessage, consistencyToMessage } from '../convert/consistency.js'
+import { cursorFromMessage, cursorToMessage, replayFromMessage } from '../convert/cursors.js'
+import { eventFromMessage, eventToMessage } from '../convert/events.js'
 import {
-  bucketFromMessage,
-  bucketToMessage,
-  consistencyFromMessage,
-  consistencyToMessage,
-  cursorFromMessage,
-  cursorToMessage,
-  eventFromMessage,
-  eventToMessage,
   nearestFromMessage,
   nearestToMessage,
   positionInputFromMessage,
   positionToMessage,
+  timeToMessage,
+} from '../convert/positions.js'
+import {
   readTopicsFromMessage,
-  replayFromMessage,
-  retentionFromMessage,
-  retentionToMessage,
   selectorFromMessage,
   selectorToMessage,
-  timeToMessage,
+} from '../convert/selectors.js'
+import {
+  bucketFromMessage,
+  bucketToMessage,
+  retentionFromMessage,
+  retentionToMessage,
   topicFromMessage,
   topicToMessage,
   trimFromMessage,
   trimToMessage,
-} from '../convert/convert.js'
+} from '../convert/topics.js'
 import { queryFromMessage, queryToMessage } from '../convert/event-query.js'
 import * as messages from '../messages.js'
 import { notEmpty } from '../errors/not-empty.js'

@@ -13,7 +13,7 @@ import {
   topicsArgument,
   withJson,
 } from '@goethe/core/internal'
-import { readTopicsFromMessage, selectorToMessage } from '../convert/convert.js'
+import { readTopicsFromMessage, selectorToMessage } from '../convert/selectors.js'
 import { queryFromMessage, queryToMessage } from '../convert/event-query.js'
 import * as messages from '../gen/goethe/v1/projections_pb.js'
 import { notEmpty } from '../errors/not-empty.js'

@@ -9,13 +9,12 @@ import {
   listPageDefault,
 } from '@goethe/core/internal'
 import { attributesOf } from '../fields/attribute-fields.js'
+import { consistencyFromMessage, consistencyToMessage } from '../convert/consistency.js'
 import {
-  consistencyFromMessage,
-  consistencyToMessage,
   readTopicsFromMessage,
   selectorFromMessage,
   selectorToMessage,
-} from '../convert/convert.js'
+} from '../convert/selectors.js'
 import { queryFromMessage, queryToMessage } from '../convert/event-query.js'
 import * as messages from '../messages.js'
 import { notEmpty } from '../errors/not-empty.js'

@@ -1,0 +1,111 @@
+/** Converts the descriptions of topics, their retention, histograms and trims. */
+import { create } from '@bufbuild/protobuf'
+import type {
+  EventPlace,
+  HistogramBucket,
+  Retention,
+  TopicDescription,
+  TrimResult,
+} from '@goethe/core'
+import { dateOf, nanoseconds } from '@goethe/core/internal'
+import {
+  type DescribeTopicResponse,
+  DescribeTopicResponseSchema,
+  type EventPlace as EventPlaceMessage,
+  EventPlaceSchema,
+  type HistogramBucket as HistogramBucketMessage,
+  HistogramBucketSchema,
+  type Retention as RetentionMessage,
+  RetentionSchema,
+  type TrimTopicResponse,
+  TrimTopicResponseSchema,
+} from '../gen/goethe/v1/administration_pb.js'
+
+export function retentionToMessage(retention: Retention | null): RetentionMessage | undefined {
+  if (retention === null) return undefined
+  const { ageMs, bytes, count } = retention
+  return create(RetentionSchema, {
+    ...(ageMs !== undefined && { ageMs: BigInt(ageMs) }),
+    ...(bytes !== undefined && { bytes: BigInt(bytes) }),
+    ...(count !== undefined && { count: BigInt(count) }),
+  })
+}
+
+export function retentionFromMessage(message: RetentionMessage | undefined): Retention | null {
+  if (message === undefined) return null
+  const { ageMs, bytes, count } = message
+  return {
+    ...(ageMs !== undefined && { ageMs: Number(ageMs) }),
+    ...(bytes !== undefined && { bytes: Number(bytes) }),
+    ...(count !== undefined && { count: Number(count) }),
+  }
+}
+
+export function topicToMessage(description: TopicDescription): DescribeTopicResponse {
+  const { topic, createdAt, first, last, count, bytes, retention } = description
+  const kept = retentionToMessage(retention)
+  return create(DescribeTopicResponseSchema, {
+    topic,
+    createdAtMs: BigInt(createdAt.getTime()),
+    ...(first !== undefined && { first: placeToMessage(first) }),
+    last: placeToMessage(last),
+    count: BigInt(count),
+    bytes: BigInt(bytes),
+    ...(kept !== undefined && { retention: kept }),
+  })
+}
+
+export function topicFromMessage(message: DescribeTopicResponse): TopicDescription {
+  const { topic, createdAtMs, first, last, count, bytes, retention } = message
+  return {
+    topic,
+    createdAt: new Date(Number(createdAtMs)),
+    first: first === undefined ? undefined : placeFromMessage(first),
+    last: placeFromMessage(last ?? create(EventPlaceSchema)),
+    count: Number(count),
+    bytes: Number(bytes),
+    retention: retentionFromMessage(retention),
+  }
+}
+
+function placeToMessage({ id, sequence, time }: EventPlace): EventPlaceMessage {
+  const isInOrder = time.getTime() === dateOf(id).getTime()
+  return create(EventPlaceSchema, {
+    id,
+    sequence: BigInt(sequence),
+    ...(!isInOrder && { time: nanoseconds(time) }),
+  })
+}
+
+function placeFromMessage({ id, sequence, time = id }: EventPlaceMessage): EventPlace {
+  return { id, sequence: Number(sequence), time: dateOf(time) }
+}
+
+export function bucketToMessage({ start, count, bytes }: HistogramBucket): HistogramBucketMessage {
+  return create(HistogramBucketSchema, {
+    startMs: BigInt(start.getTime()),
+    count: BigInt(count),
+    bytes: BigInt(bytes),
+  })
+}
+
+export function bucketFromMessage(message: HistogramBucketMessage): HistogramBucket {
+  const { startMs, count, bytes } = message
+  return { start: new Date(Number(startMs)), count: Number(count), bytes: Number(bytes) }
+}
+
+export function trimToMessage({ count, throughSequence, heldBy }: TrimResult): TrimTopicResponse {
+  return create(TrimTopicResponseSchema, {
+    count: BigInt(count),
+    throughSequence: BigInt(throughSequence),
+    heldBy: heldBy ?? '',
+  })
+}
+
+export function trimFromMessage(message: TrimTopicResponse): TrimResult {
+  return {
+    count: Number(message.count),
+    throughSequence: Number(message.throughSequence),
+    heldBy: message.heldBy === '' ? undefined : message.heldBy,
+  }
+}
