@@ -24,7 +24,10 @@ import { clusterRoute, handOverRoute } from './status/cluster-routes.js'
 import { consoleRoutes } from './status/console-routes.js'
 import { consumerRoutes } from './consumers/consumer-routes.js'
 import { contentTypeOf } from './bodies/content-type.js'
-import { cursorRoutes } from './consumers/cursor-routes.js'
+import { controlRoutes } from './consumers/control-routes.js'
+import { cursorMoveRoutes } from './consumers/cursor-move-routes.js'
+import { cursorReadRoutes } from './consumers/cursor-read-routes.js'
+import { deadLetterRoutes } from './consumers/dead-letter-routes.js'
 import { databaseRoute } from './status/database-route.js'
 import { healthRoutes } from './status/health-routes.js'
 import { metricsRoute } from './status/metrics-route.js'
@@ -141,7 +144,10 @@ export async function createApp(
       seekRoutes(api, context)
       topicRoutes(api, context)
       waitingRoutes(api)
-      cursorRoutes(api, context)
+      cursorReadRoutes(api)
+      cursorMoveRoutes(api, context)
+      controlRoutes(api)
+      deadLetterRoutes(api)
       consumerRoutes(api, context)
       projectionRoutes(api)
       statusRoutes(api, context)

@@ -1,4 +1,4 @@
-/** The JSON Schemas of `cursor-routes.ts`. */
+/** The JSON Schemas of the routes for cursors, the control of consumers and dead letters. */
 import {
   count,
   idSchema,
