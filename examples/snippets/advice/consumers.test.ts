@@ -47,7 +47,7 @@ follow('SKIPS_DEAD_LETTERS', 'a consumer of its own', async ({ log, follows }) =
   expect(await drain(log.consumer(follows ? 'failed' : ['a', 'failed'], 'audit'))).toEqual(['1'])
 })
 
-follow('STARTED_ANEW', 'delete this cursor and start again', async ({ log, follows, printed }) => {
+follow('STARTS_ANEW', 'delete this cursor and start again', async ({ log, follows, printed }) => {
   await log.append('a', '1')
   await drain(log.consumer('a', 'w'))
   await log.append('a', '2')

@@ -30,7 +30,7 @@ export function unheardErrors(): (error: GoetheError) => void {
   return ({ code, message }) => {
     if (!lasting.includes(code)) return
     warn(
-      'GOETHE_BACKGROUND_FAILED',
+      'GOETHE_UPKEEP_FAILED',
       `The log's work in the background, such as scheduled events and retention, has failed. ${message}`,
       { scope, subject: code },
     )

@@ -6,7 +6,7 @@ import { warningText } from '../warnings/warn.js'
 /** The texts name only the consumer's own topics, because its caller may have no right to know of others. */
 export function startedTooLateWarning(consumer: string, topics: string): string {
   return warningText(
-    'GOETHE_STARTED_ANEW',
+    'GOETHE_STARTS_ANEW',
     `Consumer '${consumer}' of ${describeTopics(topics)} has already started anew at 'from', so it may have skipped ` +
       'the backlog of its earlier topics. To get that, delete this cursor and start again, which repeats the events ' +
       'of those topics that it has handled since. To do without it, delete the earlier cursor',

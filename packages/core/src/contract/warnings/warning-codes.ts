@@ -5,7 +5,6 @@ export type WarningCode =
   | 'GOETHE_MISSING_TAG'
   | 'GOETHE_SKIPS_DEAD_LETTERS'
   | 'GOETHE_STARTS_ANEW'
-  | 'GOETHE_STARTED_ANEW'
   | 'GOETHE_WAITS_FOR_WORKERS'
   | 'GOETHE_NARROWER_MATCH'
   | 'GOETHE_FAILS_ON_REDACTED'
@@ -15,7 +14,6 @@ export type WarningCode =
   | 'GOETHE_EVENTS_LOST'
   | 'GOETHE_HOLD_NOT_STORED'
   | 'GOETHE_OLD_HOLD'
-  // Projections
   // Appends
   | 'GOETHE_CLOCK_BEHIND'
   // Positions
@@ -35,13 +33,13 @@ export type WarningCode =
   | 'GOETHE_RUNS_NOT_ERASED'
   // PostgreSQL
   | 'GOETHE_OLD_SCHEMA'
-  | 'GOETHE_BACKGROUND_FAILED'
   | 'GOETHE_QUEUE_REPAIRED'
   // Directories
   | 'GOETHE_SHARED_LOG'
   | 'GOETHE_OTHER_USER'
   | 'GOETHE_WEAK_LOCK'
   | 'GOETHE_CORRECTED'
+  // Maintenance
   | 'GOETHE_UPKEEP_FAILED'
   // Tests
   | 'GOETHE_FAKE_TIMERS'
