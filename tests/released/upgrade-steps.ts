@@ -51,7 +51,6 @@ export const upgradeSteps: readonly UpgradeStep[] = [
   },
   {
     title: 'Say which event a wait needs, await each step, and shield each clean-up',
-    removes: replacedWarningsOfWorkflows.map((code) => `GOETHE_${code}`),
     edits: [
       ...replacedWarningsOfWorkflows.filter((code) => !code.startsWith('WAIT_')),
       'NOT_AWAITED',
@@ -148,7 +147,6 @@ export const upgradeSteps: readonly UpgradeStep[] = [
   { title: 'Remove `startTogether`, and do not trust `attempt: 1`', removes: ['startTogether'] },
   {
     title: 'Ask for endless retries',
-    removes: ['GOETHE_NO_DEAD_LETTER'],
     edits: [
       // This test expects the warning that the default has replaced.
       {
@@ -157,10 +155,6 @@ export const upgradeSteps: readonly UpgradeStep[] = [
         to: "void ('NO_DEAD_LETTER',",
       },
     ],
-  },
-  {
-    title: 'Stop silencing the warnings of PostgreSQL that are gone',
-    removes: ['GOETHE_SMALL_POOL', 'GOETHE_LOG_REPLACED'],
   },
   {
     title: 'Give unrelated consumers different names',
@@ -182,7 +176,6 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       },
     ],
   },
-  { title: 'Read periods with `since` and `until`', removes: ['GOETHE_TIME_MOVED'] },
   { title: 'Import without `--allow-late`', removes: ['--allow-late'] },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
@@ -190,8 +183,15 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     edits: [{ file: 'ledger/console.ts', from: "topics: '*'", to: "topics: { prefix: '' }" }],
   },
   {
-    title: 'Stop silencing the warnings that are now errors',
+    title: 'Stop silencing the warnings that are gone',
     removes: [
+      ...replacedWarningsOfWorkflows.map((code) => `GOETHE_${code}`),
+      'GOETHE_TIME_MOVED',
+      'GOETHE_NO_DEAD_LETTER',
+      'GOETHE_SMALL_POOL',
+      'GOETHE_LOG_REPLACED',
+      'GOETHE_STARTED_ANEW',
+      'GOETHE_BACKGROUND_FAILED',
       'GOETHE_UNLOCKED_STORE',
       'GOETHE_MISLEADING_ZONE',
       'GOETHE_LOST_IN_JSON',
