@@ -6,7 +6,7 @@ import { MemoryLevel } from 'memory-level'
 const log = await EventLog.open(new MemoryLevel())
 await log.append('videos', 'faust.mov')
 const encode = (_file, { signal }) => sleep(3_600_000, undefined, { signal })
-const worker = log.consumer('videos', 'encoder', { maxAttempts: 1, deadLetter: 'videos-failed' })
+const worker = log.consumer('videos', 'encoder', { maxAttempts: 1 })
 const handlerTimeoutMs = 100
 
 //#region
