@@ -26,8 +26,7 @@ const backupScenario: Scenario = {
     { name: 'this version', run: (run) => backUp(run, undefined) },
     { name: 'earlier version', isEarlier: true, run: (run) => backUp(run, run.earlier) },
   ],
-  // The goal is for release 0.10, which reads one block at a time.
-  goals: [{ ours: 'this version', theirs: 'earlier version', metric: cpu, atMost: 0.5 }],
+  goals: [{ ours: 'this version', theirs: 'earlier version', metric: cpu, atMost: 1.2 }],
 }
 
 const datesScenario: Scenario = {

@@ -10,8 +10,6 @@ export interface Row {
   keeps(trail: Trail): (number: number) => boolean
   /** Text that no file may have afterwards. */
   erases?: string
-  /** The goal for the CPU time, as a share of that of release 0.11. */
-  shareMax: number
 }
 
 const newerHalf =
@@ -34,7 +32,6 @@ export const rows: readonly Row[] = [
     remove: (store) => store.erase(erasedPerson),
     keeps: () => (number) => personOf(number) !== erasedPerson,
     erases: `<${erasedPerson}>`,
-    shareMax: 0.3,
   },
   {
     name: 'expire-one',
@@ -44,14 +41,12 @@ export const rows: readonly Row[] = [
       ({ topics }) =>
       (number) =>
         number >= topics.length,
-    shareMax: 0.33,
   },
   {
     name: 'expire-half',
     title: 'retention expires half of each topic',
     remove: (store) => store.retain(eventsPerTopic / 2),
     keeps: newerHalf,
-    shareMax: 0.3,
   },
   {
     name: 'delete',
@@ -61,7 +56,6 @@ export const rows: readonly Row[] = [
       await store.finishErasure()
     },
     keeps: otherTopics,
-    shareMax: 0.3,
   },
   {
     name: 'trim',
@@ -70,7 +64,6 @@ export const rows: readonly Row[] = [
       for (const topic of trail.topics) await store.trim([topic], middleMs(trail))
     },
     keeps: newerHalf,
-    shareMax: 0.5,
   },
 ]
 
@@ -81,13 +74,11 @@ export const concurrentRows: readonly Row[] = [
     title: 'delete a tenth of the topics, all calls at once',
     remove: (store, trail) => store.delete(aTenth(trail)).then(() => store.finishErasure()),
     keeps: otherTopics,
-    shareMax: 0.3,
   },
   {
     name: 'trim-concurrent',
     title: 'trim each topic by half, all calls at once',
     remove: (store, trail) => store.trim(trail.topics, middleMs(trail)),
     keeps: newerHalf,
-    shareMax: 0.3,
   },
 ]

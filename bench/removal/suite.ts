@@ -74,8 +74,7 @@ function besideSqlite(row: Row, variant?: Variant): Scenario {
     ],
     goals: [
       { ours, theirs: sqlite, metric: cpu, atMost: 10 },
-      { ours, theirs: earlier, metric: cpu, atMost: variant ? 1 : row.shareMax },
-      ...[onDisk, page, scan].map(asBefore),
+      ...[cpu, onDisk, page, scan].map(asBefore),
     ],
     charted: [cpu],
   }

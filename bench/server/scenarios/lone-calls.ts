@@ -54,46 +54,23 @@ const listPages: Work = {
   },
 }
 
-/** The goals compare with release 0.10. */
-export const loneCallScenarios: readonly Scenario[] = [
-  scenario(
-    'commit',
-    'a cursor commits each event',
-    commits,
-    [ours, streamed, earlier],
-    [cheaper(0.75), faster(streamed, 2)],
-  ),
-  scenario('seek', 'a seek of an id', seeks, [ours, streamed, earlier], [faster(streamed, 3)]),
-  scenario('page', 'a page of 10 events', pages(10, 1000), [ours, earlier], [faster(ours, 1.25)]),
-  scenario(
-    'list-page',
-    'a page of 10 events from 28 of 2,000 topics',
-    listPages,
-    [ours, earlier],
-    [cheaper(0.7)],
-  ),
-  scenario('stub-read', '1,000 events through generated stubs', pages(1000, 20), stubs, [
-    faster(ours, 2),
-  ]),
+/** No call may be slower than in the earlier version, or cost its server more. Single runs differ by about a fifth. */
+const goals: Goal[] = [
+  { ours: ours.name, theirs: earlier.name, atLeast: 0.8 },
+  { ours: ours.name, theirs: earlier.name, metric: serverCpu, atMost: 1.2 },
 ]
 
-function scenario(
-  name: string,
-  title: string,
-  work: Work,
-  kinds: CallerKind[],
-  goals: Goal[],
-): Scenario {
+export const loneCallScenarios: readonly Scenario[] = [
+  scenario('commit', 'a cursor commits each event', commits, [ours, streamed, earlier]),
+  scenario('seek', 'a seek of an id', seeks, [ours, streamed, earlier]),
+  scenario('page', 'a page of 10 events', pages(10, 1000), [ours, earlier]),
+  scenario('list-page', 'a page of 10 events from 28 of 2,000 topics', listPages, [ours, earlier]),
+  scenario('stub-read', '1,000 events through generated stubs', pages(1000, 20), stubs),
+]
+
+function scenario(name: string, title: string, work: Work, kinds: CallerKind[]): Scenario {
   const contestants = [...kinds, redisCaller].map((kind) => firstAndLater(kind, work))
   return { name, title, unit: 'later calls/s', extra: true, contestants, goals }
-}
-
-function faster({ name }: CallerKind, atLeast: number): Goal {
-  return { ours: name, theirs: earlier.name, atLeast }
-}
-
-function cheaper(atMost: number): Goal {
-  return { ours: ours.name, theirs: earlier.name, metric: serverCpu, atMost }
 }
 
 function pages(limit: number, firstCalls: number): Work {

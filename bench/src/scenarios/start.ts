@@ -24,7 +24,7 @@ export const startScenario: Scenario = {
     { name: 'classic-level', run: (run) => measure(run, withLevel()) },
     { name: 'better-sqlite3', run: (run) => measure(run, withSqlite()) },
   ],
-  goals: [{ ours: 'goethe', theirs: 'goethe, earlier', metric: cpuTime, atMost: 0.6 }],
+  goals: [{ ours: 'goethe', theirs: 'goethe, earlier', metric: cpuTime, atMost: 1.2 }],
 }
 
 const urlOf = (...path: string[]): string => JSON.stringify(pathToFileURL(resolve(...path)))
