@@ -48,7 +48,14 @@ export async function checkGitInstall() {
 async function checkNames(dist) {
   // This module loads before the tools are installed.
   const { namelessTypes } = await import('./nameless-types.mjs')
-  const nameless = namelessTypes(Object.keys(entries).map((name) => join(dist, `${name}.d.ts`)))
+  const { internalClasses } = await import('./internal-classes.mjs')
+  const files = Object.keys(entries).map((name) => join(dist, `${name}.d.ts`))
+  const internal = internalClasses(files)
+  if (internal.length > 0)
+    throw new Error(
+      `The declarations have internal classes, so mark their uses @internal: ${internal.join(', ')}`,
+    )
+  const nameless = namelessTypes(files)
   if (nameless.length > 0)
     throw new Error(`Programs cannot name these types, so export them:\n${nameless.join('\n')}`)
 }

@@ -4,20 +4,7 @@ import { basename, dirname, resolve } from 'node:path'
 import ts from 'typescript'
 
 /** Only our own packages use the members that have these types. An export would promise them to programs. */
-const internal = new Set([
-  'AnyRange',
-  'Attendance',
-  'Block',
-  'CheckedQuery',
-  'CursorOwner',
-  'Drain',
-  'EventIndex',
-  'EventRange',
-  'Ranges',
-  'RemovalFeed',
-  'RunData',
-  'StarCheck',
-])
+const internal = new Set(['Attendance', 'CheckedQuery', 'EventIndex', 'EventRange', 'RunData'])
 
 /**
  * Returns the types that an entry point uses but does not export, each as `FILE: TYPE, used by NAME`.

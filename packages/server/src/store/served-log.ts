@@ -54,9 +54,9 @@ export interface ServedLog extends EventLogApi {
 
 /** A reader that can also return the stored blocks unchanged. */
 export interface BlockReader<Event = LogEvent> extends DisposableReader<Event> {
-  /** The ranges of a log in PostgreSQL may have no block. */
+  /** @internal The ranges of a log in PostgreSQL may have no block. */
   blocks(): AsyncIterableIterator<AnyRange[]>
-  /** See `Reader.hasTornBlocks`. */
+  /** @internal See `Reader.hasTornBlocks`. */
   readonly hasTornBlocks?: boolean
 }
 

@@ -26,7 +26,7 @@ export interface QueryTerms {
 /** A query that does not match all events. An event matches if it matches one of the items. */
 export interface CheckedQuery {
   readonly items: readonly QueryTerms[]
-  /** Returns the tree of a large query, and builds it with the first call. Small queries have none. */
+  /** @internal Returns the tree of a large query, and builds it with the first call. Small queries have none. */
   readonly tree?: () => QueryTree
 }
 
