@@ -14,7 +14,7 @@ const sink = Writable.toWeb(createWriteStream('backup.goethe', { mode: 0o600 }))
 const { lastId, events } = await log.exportTo(sink)
 console.log(events, 'events saved') //=> 2 events saved
 
-// Later, write only new events and all consumers' state: log.exportTo(sink, { after: lastId })
+// To export only the changes later, pass the `point` of this result as `since`.
 
 // Import into an empty log. Ids and sequences stay the same.
 await copy.importFrom(createReadStream('backup.goethe'))
