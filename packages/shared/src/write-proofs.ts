@@ -6,6 +6,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, readdirSync, unlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { BoundedMap } from '@goethe/core/internal'
 
 /** The owner forgets the token that was not used for longest. That many need about 10 MB. */
 const tokensMax = 100_000
@@ -22,7 +23,7 @@ export function writeProof(directory: string, token: string): void {
 /** The tokens that an owner accepts. */
 export class ProvenTokens {
   readonly #directory: string
-  readonly #tokens = new Set<string>()
+  readonly #tokens = new BoundedMap<string, true>(tokensMax)
 
   /** Removes the proofs that earlier owners have left. */
   constructor(directory: string) {
@@ -33,13 +34,12 @@ export class ProvenTokens {
   }
 
   admits(token: string): boolean {
-    if (!this.#tokens.delete(token)) {
+    if (!this.#tokens.has(token)) {
       const path = proofPath(this.#directory, token)
       if (!existsSync(path)) return false
       removeIfAllowed(path)
     }
-    this.#tokens.add(token)
-    if (this.#tokens.size > tokensMax) this.#tokens.delete(this.#tokens.values().next().value!)
+    this.#tokens.setNewest(token, true)
     return true
   }
 }

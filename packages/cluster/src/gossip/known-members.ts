@@ -1,3 +1,4 @@
+import { BoundedMap } from '@goethe/core/internal'
 import { type MemberState, type StateVersion, isNewer } from './member-state.js'
 import type { MemberView } from './membership-view.js'
 import { PhiAccrual } from './phi-accrual.js'
@@ -26,7 +27,7 @@ export class KnownMembers {
   /**
    * The versions of forgotten members, so that others who still know them do not bring them back.
    */
-  readonly #forgotten = new Map<string, StateVersion>()
+  readonly #forgotten = new BoundedMap<string, StateVersion>(membersMax)
   #named: ReadonlySet<string> = new Set()
   /** The time until which discovery named a member that it no longer names. */
   readonly #namedMs = new Map<string, number>()
@@ -98,9 +99,6 @@ export class KnownMembers {
       this.#known.delete(member)
       this.#namedMs.delete(member)
       this.#forgotten.set(member, { generation: state.generation, version: state.version })
-      if (this.#forgotten.size > membersMax) {
-        this.#forgotten.delete(this.#forgotten.keys().next().value!)
-      }
     }
   }
 

@@ -1,5 +1,6 @@
 /** Limits how often a repeated problem is reported, because a refused peer retries every second. */
 import type { Clock } from '@goethe/core'
+import { BoundedMap } from '@goethe/core/internal'
 import type { PeerProblem } from './peer-transport.js'
 
 /** Time before the same problem is reported again, in nanoseconds like the clock. */
@@ -13,7 +14,7 @@ const problemsMax = 256
 export class RepeatedProblems {
   readonly #clock: Clock
   /** The time of the last report of each problem, the oldest first. */
-  readonly #told = new Map<string, bigint>()
+  readonly #told = new BoundedMap<string, bigint>(problemsMax)
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -29,9 +30,7 @@ export class RepeatedProblems {
     const now = this.#clock.now()
     const told = this.#told.get(key)
     if (told !== undefined && now >= told && now - told < pause) return false
-    this.#told.delete(key)
-    this.#told.set(key, now)
-    if (this.#told.size > problemsMax) this.#told.delete(this.#told.keys().next().value!)
+    this.#told.setNewest(key, now)
     return true
   }
 }

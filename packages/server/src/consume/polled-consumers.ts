@@ -1,3 +1,4 @@
+import { BoundedMap } from '@goethe/core/internal'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
 import type { Opening } from './opening.js'
@@ -19,7 +20,7 @@ export class PolledConsumers {
   readonly #registry: WorkerRegistry
   readonly #byKey = new Map<string, Known>()
   /** The owners and names of the last `polledWorkersMax` programs that have left. */
-  readonly #left = new Set<string>()
+  readonly #left = new BoundedMap<string, true>(polledWorkersMax)
 
   constructor(registry: WorkerRegistry) {
     this.#registry = registry
@@ -101,8 +102,7 @@ export class PolledConsumers {
    * no attempt.
    */
   async leave(name: string, caller: Identity, received?: string): Promise<void> {
-    this.#left.add(JSON.stringify([caller.name, name]))
-    if (this.#left.size > polledWorkersMax) this.#left.delete(this.#left.values().next().value!)
+    this.#left.set(JSON.stringify([caller.name, name]), true)
     const named = [...this.#byKey.values()].filter((known) => {
       return known.name === name && known.owner === caller.name
     })

@@ -1,5 +1,5 @@
 /** Tells the operator when instances of a client of the original protocol keep taking a cursor from each other. */
-import { elapsedMsOf } from '@goethe/core/internal'
+import { BoundedMap, elapsedMsOf } from '@goethe/core/internal'
 import type { ServerContext } from '../server-context.js'
 
 /** A deployment or a seek fences a reader too, but not this often in a row. */
@@ -17,7 +17,7 @@ export function watchFences({
   logger,
 }: ServerContext): (names: { topic: string; consumer: string }) => void {
   const nowMs = elapsedMsOf(clock)
-  const cursors = new Map<string, { count: number; atMs: number }>()
+  const cursors = new BoundedMap<string, { count: number; atMs: number }>(cursorsMax)
   return (names) => {
     const key = JSON.stringify(names)
     const last = cursors.get(key)
@@ -25,7 +25,6 @@ export function watchFences({
     const atMs = nowMs()
     const count = last !== undefined && atMs - last.atMs < quietMs ? last.count + 1 : 1
     cursors.set(key, { count, atMs })
-    if (cursors.size > cursorsMax) cursors.delete(cursors.keys().next().value!)
     if (count < fencesMin) return
     logger.warn(
       names,

@@ -1,6 +1,6 @@
 /** Limits how often something happens in an interval, separately for each name. */
 import type { Clock } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/internal'
+import { BoundedMap, elapsedMsOf } from '@goethe/core/internal'
 
 /** How many names are remembered. Beyond that, those that were idle longest are forgotten. */
 const namesMax = 10_000
@@ -16,7 +16,7 @@ export class RateLimit {
   readonly #options: RateLimitOptions
   readonly #elapsedMs: () => number
   /** The remaining count of each name and when it was calculated, in the order of last use. */
-  readonly #left = new Map<string, { count: number; atMs: number }>()
+  readonly #left = new BoundedMap<string, { count: number; atMs: number }>(namesMax)
 
   constructor(options: RateLimitOptions) {
     this.#options = options
@@ -31,9 +31,7 @@ export class RateLimit {
     const last = this.#left.get(name) ?? { count: max, atMs: nowMs }
     const count = Math.min(last.count + ((nowMs - last.atMs) * max) / intervalMs, max)
     const allowed = count >= 1
-    this.#left.delete(name)
-    this.#left.set(name, { count: allowed ? count - 1 : count, atMs: nowMs })
-    if (this.#left.size > namesMax) this.#left.delete(this.#left.keys().next().value!)
+    this.#left.setNewest(name, { count: allowed ? count - 1 : count, atMs: nowMs })
     return allowed ? 0 : Math.ceil(((1 - count) * intervalMs) / max)
   }
 }

@@ -1,5 +1,5 @@
 /** The steps of an undo retry for a day before their run stops. This warning tells an operator much earlier. */
-import { dateOf, warn } from '@goethe/core/internal'
+import { BoundedMap, dateOf, warn } from '@goethe/core/internal'
 import type { RunState } from '../journal/run-state.js'
 import type { Entry, RunData } from '../journal/stored-form.js'
 import { undoWarningMs } from '../limits.js'
@@ -7,7 +7,7 @@ import { warnedDaysMax } from '../tuning.js'
 
 export class FailingUndos {
   /** A scope of warnings falls silent when it is full. With one for each day, a large outage does not hide the next one. */
-  readonly #scopesByDay = new Map<string, object>()
+  readonly #scopesByDay = new BoundedMap<string, object>(warnedDaysMax)
 
   /** Call it before the failed attempt is stored. The times come from the journal, so a restart does not reset them. */
   warnIfLate(
@@ -30,7 +30,6 @@ export class FailingUndos {
     const [scopes, day] = [this.#scopesByDay, firstFailure.toDateString()]
     const scope = scopes.get(day) ?? {}
     scopes.set(day, scope)
-    if (scopes.size > warnedDaysMax) scopes.delete(scopes.keys().next().value!)
     return scope
   }
 }

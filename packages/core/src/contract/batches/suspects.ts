@@ -1,17 +1,17 @@
 /** Tells which retries may make a call fail, so that they stay out of the batches of new events. */
 import type { Delivery } from '../api/consumer-api.js'
+import { BoundedMap } from '../support/bounded-map.js'
 
 /** An event stays in the list if its retry goes to another worker or never comes, so the list needs a bound. */
 const failedIdsMax = 10_000
 
 export class Suspects {
   /** The events that have failed alone in this worker, oldest first. */
-  readonly #failedIds = new Set<bigint>()
+  readonly #failedIds = new BoundedMap<bigint, true>(failedIdsMax)
   #handlerNacks = false
 
   noteLoneFailure({ event }: Delivery): void {
-    const ids = this.#failedIds.add(event.id)
-    if (ids.size > failedIdsMax) ids.delete(ids.values().next().value!)
+    this.#failedIds.set(event.id, true)
   }
 
   noteNack(): void {

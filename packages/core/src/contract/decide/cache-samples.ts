@@ -4,6 +4,7 @@
  * fold those events. If they disagree, the process warns and stops using that cache, so its results are right.
  */
 import type { LogEvent } from '../api/log-event.js'
+import { BoundedMap } from '../support/bounded-map.js'
 import { warn } from '../warnings/warn.js'
 import { type Definition, trialFold } from './trial-fold.js'
 
@@ -48,7 +49,7 @@ export class Sample<State = unknown> {
 /** The samples of one log. A `key` names a kept state, and `cache` is the option of that name. */
 export class CacheSamples {
   /** In the order of their last use. */
-  readonly #samples = new Map<string, Sample>()
+  readonly #samples = new BoundedMap<string, Sample>(samplesMax)
   readonly #comparisons = new Map<string, number>()
   readonly #unsafe = new Set<string>()
 
@@ -87,7 +88,6 @@ export class CacheSamples {
 
   set(key: string, sample: Sample): void {
     this.#samples.set(key, sample)
-    if (this.#samples.size > samplesMax) this.delete(this.#samples.keys().next().value!)
   }
 
   delete(key: string): void {

@@ -2,19 +2,18 @@
  * Remembers when an open log has set its holds, so that it does not call a new hold an unmoved one. The stored cursor
  * cannot tell: its time is that of its position, and every release takes a time of 0 for a cursor without one.
  */
+import { BoundedMap } from '../support/bounded-map.js'
 
 /** A log forgets its oldest holds beyond this number. They may then get a warning too early. */
 const holdsMax = 10_000
 
-const timesByLog = new WeakMap<object, Map<string, bigint>>()
+const timesByLog = new WeakMap<object, BoundedMap<string, bigint>>()
 
 /** Call this when a cursor has got a hold that it did not have. `topics` is the name of its topics. */
 export function noteNewHold(log: object, topics: string, consumer: string, now: bigint): void {
-  const times = timesByLog.get(log) ?? new Map<string, bigint>()
-  const name = `${topics}:${consumer}`
-  times.delete(name)
-  timesByLog.set(log, times.set(name, now))
-  if (times.size > holdsMax) times.delete(times.keys().next().value!)
+  const times = timesByLog.get(log) ?? new BoundedMap<string, bigint>(holdsMax)
+  times.setNewest(`${topics}:${consumer}`, now)
+  timesByLog.set(log, times)
 }
 
 export function isNewHold(log: object, topics: string, consumer: string, since: bigint): boolean {

@@ -1,6 +1,7 @@
 /** Tells the times of recurring events. All times are UNIX milliseconds. */
 import type { Recurrence } from '../api/schedule-api.js'
 import { cronPatternsMax, scheduleTimeMsMax } from '../limits.js'
+import { BoundedMap } from '../support/bounded-map.js'
 import { ZonedCron } from './zoned-cron.js'
 
 /** A parsed pattern with its last answers, which many events share. */
@@ -15,7 +16,7 @@ interface Pattern {
 /** Its methods throw ArgumentError for a wrong pattern or an unknown time zone. */
 export class Calendar {
   /** By `ruleOf`, the oldest first. */
-  readonly #patterns = new Map<string, Pattern>()
+  readonly #patterns = new BoundedMap<string, Pattern>(cronPatternsMax)
 
   /** The first occurrence after a time; undefined if there is none. Intervals count from `startMs`. */
   next(recurrence: Recurrence, afterMs: number, startMs = afterMs): number | undefined {
@@ -51,8 +52,6 @@ export class Calendar {
         nextMs: 0,
         lastMs: 0,
       }
-      if (this.#patterns.size === cronPatternsMax)
-        this.#patterns.delete(this.#patterns.keys().next().value!)
       this.#patterns.set(rule, pattern)
     }
     if (afterMs < pattern.afterMs || afterMs >= pattern.nextMs) {

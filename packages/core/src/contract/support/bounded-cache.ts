@@ -1,14 +1,15 @@
+import { BoundedMap } from './bounded-map.js'
+
 /**
  * A cache of limited size. Each value expires, and a full cache forgets the least recently used
  * one.
  */
 export class BoundedCache<Value> {
-  readonly #sizeMax: number
   /** In the order of last use, the oldest first. */
-  readonly #entries = new Map<string, { value: Value; expiresAtMs: number }>()
+  readonly #entries: BoundedMap<string, { value: Value; expiresAtMs: number }>
 
   constructor(sizeMax: number) {
-    this.#sizeMax = sizeMax
+    this.#entries = new BoundedMap(sizeMax)
   }
 
   get(key: string, nowMs: number): Value | undefined {
@@ -21,8 +22,6 @@ export class BoundedCache<Value> {
   }
 
   set(key: string, value: Value, expiresAtMs: number): void {
-    this.#entries.delete(key)
-    this.#entries.set(key, { value, expiresAtMs })
-    if (this.#entries.size > this.#sizeMax) this.#entries.delete(this.#entries.keys().next().value!)
+    this.#entries.setNewest(key, { value, expiresAtMs })
   }
 }

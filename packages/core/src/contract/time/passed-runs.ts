@@ -7,6 +7,7 @@
 import { textOfQuery } from '../arguments/event-match.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import { type CheckedTopics, topicsArgument } from '../arguments/position.js'
+import { BoundedMap } from '../support/bounded-map.js'
 import { passedSelectionsMax, passedSpansMax } from '../tuning.js'
 import { type Span, higher, lower } from './places.js'
 
@@ -19,7 +20,7 @@ interface Selection {
 const keyLengthMax = 4096
 
 export class PassedRuns {
-  readonly #spans = new Map<string, readonly Span[]>()
+  readonly #spans = new BoundedMap<string, readonly Span[]>(passedSelectionsMax)
 
   /** The ids that a read must look at, without those at its start that are known to be of no use. */
   rest(selection: Selection, ids: Span, reverse: boolean): Span {
@@ -39,9 +40,7 @@ export class PassedRuns {
       if (span.low > ids.high || span.high < ids.low) others.push(span)
       else ids = { low: lower(span.low, ids.low), high: higher(span.high, ids.high) }
     }
-    this.#spans.delete(key)
-    this.#spans.set(key, [ids, ...others.slice(0, passedSpansMax - 1)])
-    if (this.#spans.size > passedSelectionsMax) this.#spans.delete(this.#spans.keys().next().value!)
+    this.#spans.setNewest(key, [ids, ...others.slice(0, passedSpansMax - 1)])
   }
 }
 

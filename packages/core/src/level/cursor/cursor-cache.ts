@@ -4,6 +4,7 @@
  */
 import { newCursor } from '../../contract/format/cursor-entry.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { BoundedMap } from '../../contract/support/bounded-map.js'
 import { cursorStatesMax } from '../tuning.js'
 import type { CursorState, StoredCursors } from './stored-cursors.js'
 
@@ -12,7 +13,7 @@ export class CursorCache {
   readonly #states = new Map<string, CursorState>()
   readonly #loads = new Map<string, Promise<CursorState>>()
   /** The last sessions of deleted cursors, because a new cursor with the same name must not reuse a session. */
-  readonly #deletedSessions = new Map<string, number>()
+  readonly #deletedSessions = new BoundedMap<string, number>(cursorStatesMax)
 
   constructor(stored: StoredCursors) {
     this.#stored = stored
@@ -37,9 +38,6 @@ export class CursorCache {
     const session = this.#states.get(name)?.record.session
     this.#states.delete(name)
     if (session !== undefined) this.#deletedSessions.set(name, session)
-    if (this.#deletedSessions.size > cursorStatesMax) {
-      this.#deletedSessions.delete(this.#deletedSessions.keys().next().value!)
-    }
   }
 
   /** The session with which a new cursor of this name begins. */

@@ -1,9 +1,10 @@
 /** Why the last attempts of delayed events failed. An error may quote events, so the log never stores these. */
 import { attemptErrorsMax } from '../../../contract/limits.js'
+import { BoundedMap } from '../../../contract/support/bounded-map.js'
 
 export class AttemptErrors {
   /** The oldest first. */
-  readonly #errors = new Map<string, { attempt: number; error: string }>()
+  readonly #errors = new BoundedMap<string, { attempt: number; error: string }>(attemptErrorsMax)
 
   /** `name` is that of the consumer with its topics. */
   note(name: string, id: bigint, attempt: number, error: string | undefined): void {
@@ -12,7 +13,6 @@ export class AttemptErrors {
     // A copy, because a shortened text keeps its whole original in memory.
     if (error !== undefined)
       this.#errors.set(key, { attempt, error: JSON.parse(JSON.stringify(error)) as string })
-    if (this.#errors.size > attemptErrorsMax) this.#errors.delete(this.#errors.keys().next().value!)
   }
 
   of(name: string, id: bigint, attempt: number): string | undefined {
