@@ -1,6 +1,6 @@
 /** Waits until a lagging replica of PostgreSQL has an append. */
 import { type Clock, GoetheError, systemClock } from '@goethe/core'
-import { abortedError, elapsedMsOf, pause } from '@goethe/core/internal'
+import { abortedError, doubledMs, elapsedMsOf, pause } from '@goethe/core/internal'
 import type { LogHistory } from './log-history.js'
 
 /** A request may be waiting. This is also the default deadline of a call. */
@@ -26,9 +26,9 @@ export async function awaitReplica(
     .map(elapsedMsOf)
     .map((elapsedMs) => ({ elapsedMs, endMs: elapsedMs() + waitMsMax }))
   // A replica that is promoted meanwhile may never get the event.
-  for (let delayMs = firstPauseMs; lastId < id; delayMs = Math.min(2 * delayMs, pauseMsMax)) {
+  for (let looks = 0; lastId < id; looks++) {
     if (deadlines.some(({ elapsedMs, endMs }) => elapsedMs() >= endMs)) throw lateError(id, lastId)
-    await pause(realClock, delayMs, signal)
+    await pause(realClock, doubledMs(looks, firstPauseMs, pauseMsMax), signal)
     if (signal.aborted) throw abortedError(signal)
     lastId = await history.endId()
   }

@@ -4,7 +4,7 @@
  * nobody runs that code.
  */
 import { type BasicLogApi, GoetheError } from '@goethe/core'
-import { abortedError, elapsedMsOf, pause } from '@goethe/core/internal'
+import { abortedError, doubledMs, elapsedMsOf, pause } from '@goethe/core/internal'
 import { Backlog } from './backlog.js'
 import type { Continuity } from './continuity.js'
 import type { LogHistory } from './log-history.js'
@@ -61,10 +61,10 @@ export class Standby<Transaction> {
    * version may apply events again. Rejects with GOETHE_FENCED if neither can happen.
    */
   async awaitReplacement(id: bigint, signal: AbortSignal): Promise<boolean> {
-    for (let delayMs = firstPauseMs; ; delayMs = Math.min(2 * delayMs, pauseMsMax)) {
+    for (let looks = 0; ; looks++) {
       const pace = await this.#watchReplacement(id, signal)
       if (pace !== 'moving') return pace === 'complete'
-      await this.#pause(delayMs, signal)
+      await this.#pause(doubledMs(looks, firstPauseMs, pauseMsMax), signal)
     }
   }
 
@@ -81,22 +81,22 @@ export class Standby<Transaction> {
    */
   async awaitOthers(id: bigint, signal: AbortSignal): Promise<boolean> {
     const { model, options } = this.#context
-    for (let delayMs = firstPauseMs; ; delayMs = Math.min(2 * delayMs, pauseMsMax)) {
+    for (let looks = 0; ; looks++) {
       const versions = await model.versions()
       // The caller may be about to query a version that is not published yet.
       if (versions === undefined || versions.current.version < options.version) return false
       const pace = await this.#paceOf(versions, id, signal)
       if (pace !== 'moving') return pace === 'complete'
-      await this.#pause(delayMs, signal)
+      await this.#pause(doubledMs(looks, firstPauseMs, pauseMsMax), signal)
     }
   }
 
   /** For an instance before an event of another release: resolves to true when the position moves, and to false if it does not. */
   async awaitMove({ lastId }: Progress, signal: AbortSignal): Promise<boolean> {
-    for (let delayMs = firstPauseMs; ; delayMs = Math.min(2 * delayMs, pauseMsMax)) {
+    for (let looks = 0; ; looks++) {
       if ((await this.#context.model.progress())?.lastId !== lastId) return true
       if (this.#hasStalledAt(String(lastId))) return false
-      await this.#pause(delayMs, signal)
+      await this.#pause(doubledMs(looks, firstPauseMs, pauseMsMax), signal)
     }
   }
 

@@ -1,5 +1,5 @@
 import type { Clock } from '@goethe/core'
-import { pause } from '@goethe/core/internal'
+import { doubledMs, pause } from '@goethe/core/internal'
 import type { AppliedStore } from '../applied-store.js'
 import type { Journal } from '../journal/journal.js'
 import type { Input } from '../replica/input.js'
@@ -64,7 +64,7 @@ export class SnapshotIntake {
     const { snapshots, stores, clock, check } = this.#options
     const count = this.#failures?.epoch === epoch ? this.#failures.count : 0
     if (count > 0)
-      await pause(clock, Math.min(retryMs * 2 ** (count - 1), retryMsMax), signal, 'background')
+      await pause(clock, doubledMs(count - 1, retryMs, retryMsMax), signal, 'background')
     try {
       signal.throwIfAborted()
       const incoming = await stores.receive(snapshots.fetch(from, epoch, signal), {

@@ -5,6 +5,7 @@
  * A gateway that lists its routes may lack that one. So an empty series tests it first, and until that has succeeded,
  * the appends go one by one.
  */
+import { doubledMs } from '@goethe/core/internal'
 import { type Problem, errorOfProblem, withOrigin } from '../answers.js'
 import type { Requests } from '../requests.js'
 import type { BatchAttempts } from './batch-attempts.js'
@@ -21,7 +22,7 @@ export class AppendSeries {
   #hasRoute = false
   /** On the clock of the client. It is infinite during a test. */
   #testAtMs = -Infinity
-  #pauseMs = pauseMsMin
+  #pauses = 0
 
   constructor(requests: Requests) {
     this.#requests = requests
@@ -62,7 +63,7 @@ export class AppendSeries {
       }
       return left
     }
-    this.#pauseMs = pauseMsMin
+    this.#pauses = 0
     const again: BatchAttempts[] = []
     for (const [at, result] of results.entries()) {
       const one = series[at]!
@@ -89,7 +90,7 @@ export class AppendSeries {
 
   #pause(): void {
     this.#hasRoute = false
-    this.#testAtMs = this.#requests.options.nowMs() + this.#pauseMs
-    this.#pauseMs = Math.min(2 * this.#pauseMs, pauseMsMax)
+    const pauseMs = doubledMs(this.#pauses++, pauseMsMin, pauseMsMax)
+    this.#testAtMs = this.#requests.options.nowMs() + pauseMs
   }
 }

@@ -3,7 +3,7 @@
  * the last good one, and meanwhile fetches the store of any other member (rule 13).
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { pause } from '@goethe/core/internal'
+import { doubledMs, pause } from '@goethe/core/internal'
 import type { MemberView } from '../../gossip/membership-view.js'
 import type { ReplicaStatus } from '../../replica/status.js'
 import type { MemberStorage } from '../member-storage.js'
@@ -101,12 +101,7 @@ export class Healer {
       this.#state = 'idle'
       this.#progress = `it will try again to heal, because the copy from ${from} has failed: ${(error as Error).message}`
       await storage.stores.discard('healed').catch(() => undefined)
-      await pause(
-        clock,
-        Math.min(retryMs * 2 ** this.#failures++, retryMsMax),
-        signal,
-        'background',
-      )
+      await pause(clock, doubledMs(this.#failures++, retryMs, retryMsMax), signal, 'background')
     }
   }
 

@@ -13,6 +13,12 @@ export function backoffMs(
   maxMs: number,
   firstMs = firstMsDefault,
 ): number {
-  const ceiling = Math.min(firstMs * 2 ** Math.min(failures, 20), maxMs)
+  const ceiling = doubledMs(Math.min(failures, 20), firstMs, maxMs)
   return Math.round(ceiling * (0.5 + random() / 2))
+}
+
+/** Exponential backoff without jitter: `firstMs`, doubled that often, up to `maxMs`. */
+export function doubledMs(doublings: number, firstMs: number, maxMs: number): number {
+  // Without the bound, the power would become Infinity, and a first delay of 0 would give NaN.
+  return Math.min(firstMs * 2 ** Math.min(doublings, 64), maxMs)
 }

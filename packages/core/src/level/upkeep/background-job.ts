@@ -1,6 +1,7 @@
 /** Work that runs when it is due, never twice at a time, and again after a failure. */
 import type { Clock } from '../../contract/clock.js'
 import { GoetheError, isGoetheError } from '../../contract/errors.js'
+import { doubledMs } from '../../contract/support/backoff.js'
 import { jobRetryMsMax } from '../tuning.js'
 
 export interface JobContext {
@@ -22,7 +23,7 @@ export class BackgroundJob {
   #isDue = false
   #isRunning = false
   #isClosed = false
-  #retryMs = retryMsMin
+  #retries = 0
   /** The message of the last failure, until a run finishes. */
   #reported: string | undefined
 
@@ -92,7 +93,7 @@ export class BackgroundJob {
       this.#isDue = false
       try {
         if ((await this.#work()) === false) this.#retry()
-        else [this.#retryMs, this.#reported] = [retryMsMin, undefined]
+        else [this.#retries, this.#reported] = [0, undefined]
       } catch (cause) {
         this.#fail(isGoetheError(cause) ? cause : defectError(cause))
       }
@@ -101,8 +102,7 @@ export class BackgroundJob {
   }
 
   #retry(): void {
-    this.beginIn(this.#retryMs)
-    this.#retryMs = Math.min(2 * this.#retryMs, jobRetryMsMax)
+    this.beginIn(doubledMs(this.#retries++, retryMsMin, jobRetryMsMax))
   }
 
   #fail(error: GoetheError): void {
