@@ -1,6 +1,6 @@
 /** Waits for new events of a stream and for changes of its state, whichever comes first. */
 import type { AbortSignalLike, Clock, LogEvent } from '@goethe/core'
-import { literally } from '@goethe/core/internal'
+import { literally, startWait } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { stateTopicOf } from './stream-topics.js'
 
@@ -101,11 +101,8 @@ export class StreamWatch {
 
   async #news(): Promise<void> {
     const { clock, quietMs } = this.#options
-    let cancel = (): void => undefined
-    await new Promise<void>((resolve) => {
-      this.#wake = resolve
-      cancel = clock.setTimer(resolve, quietMs)
-    })
-    cancel()
+    const { ended, end } = startWait(clock, quietMs)
+    this.#wake = end
+    await ended
   }
 }

@@ -1,6 +1,6 @@
 /** Adds to an object store what every user of it needs: retries, and an end to all waiting. */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
-import { backoffMs } from '@goethe/core/internal'
+import { backoffMs, startWait } from '@goethe/core/internal'
 import { BucketTime } from './bucket-time.js'
 import {
   type ListedObject,
@@ -179,15 +179,13 @@ export class Bucket {
   }
 
   async pause(ms: number): Promise<void> {
-    let end!: () => void
-    const ended = new Promise<void>((resolve) => (end = resolve))
-    const cancel = this.clock.setTimer(end, ms, this.#awaitedCalls > 0 ? undefined : 'background')
+    const kind = this.#awaitedCalls > 0 ? undefined : 'background'
+    const { ended, end } = startWait(this.clock, ms, undefined, kind)
     this.#pauses.add(end)
     try {
       await this.#unlessEnded(() => ended)
     } finally {
       this.#pauses.delete(end)
-      cancel()
       end()
     }
   }

@@ -5,7 +5,7 @@
  * bookmarks is aborted, because the server may be gone or may have lost data.
  */
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { backoffMs } from '@goethe/core/internal'
+import { backoffMs, startWait } from '@goethe/core/internal'
 import { errorOfRefusal, refusalOf } from './api-error.js'
 import { JsonLines } from './json-lines.js'
 import type { KubernetesClient } from './kubernetes-client.js'
@@ -227,20 +227,13 @@ class ListWatch<Followed extends KubernetesObject> {
     return { end: 'failed', error }
   }
 
-  #pause(): Promise<void> {
+  async #pause(): Promise<void> {
     const { connection, limits, random } = this.#client
     const delayMs = backoffMs(this.#failures - 1, random, pauseMsMax)
-    return new Promise((resolve) => {
-      const stopTimer = connection.clock.setTimer(done, delayMs)
-      const stopLimit = limits.limit({ signal: this.#signal, onEnd: done })
-      function done(): void {
-        stopTimer()
-        queueMicrotask(() => {
-          stopLimit()
-          resolve()
-        })
-      }
-    })
+    const { ended, end } = startWait(connection.clock, delayMs)
+    const stopLimit = limits.limit({ signal: this.#signal, onEnd: () => end() })
+    await ended
+    stopLimit()
   }
 }
 

@@ -1,6 +1,6 @@
 /** Runs a member's work on the bucket of its cluster. */
 import type { Clock, GoetheError, LogBucket } from '@goethe/core'
-import type { BucketTurn, ClusterBucket } from '@goethe/core/internal'
+import { type BucketTurn, type ClusterBucket, inTime } from '@goethe/core/internal'
 import type { ClusterMember } from '../cluster-member.js'
 import type { MemberLogger } from './member-logger.js'
 
@@ -90,15 +90,12 @@ export class MemberBucket {
   async flush(): Promise<void> {
     const turn = this.#turn
     if (turn === undefined || !this.#isReady) return
-    await new Promise<void>((resolve) => {
-      const cancel = this.#clock.setTimer(resolve, lastFlushMs)
-      const warn = (error: unknown): void =>
-        this.#logger.warn(
-          { error },
-          'The bucket lacks the last writes; the next leader will upload them',
-        )
-      void turn.shipOwn().catch(warn).then(cancel).then(resolve)
-    })
+    const warn = (error: unknown): void =>
+      this.#logger.warn(
+        { error },
+        'The bucket lacks the last writes; the next leader will upload them',
+      )
+    await inTime(this.#clock, lastFlushMs, turn.shipOwn().catch(warn))
   }
 
   /** A leader without a bucket ships nothing, and only the other members can know that it should. */

@@ -6,7 +6,7 @@
  * once. Work that takes time ends in another input.
  */
 import { GoetheError } from '@goethe/core'
-import { unreachable } from '@goethe/core/internal'
+import { startWait, unreachable } from '@goethe/core/internal'
 import type { StoredEntry } from '../journal/stored-entry.js'
 import type { MemberStore } from '../record.js'
 import type { Effect, Refusal } from '../replica/effect.js'
@@ -223,14 +223,10 @@ export class ReplicaDriver implements Replication {
    */
   async stop(deadlineMs: number): Promise<void> {
     if (this.#ended === undefined) {
-      await new Promise<void>((resolve) => {
-        const cancel = this.#options.clock.setTimer(resolve, deadlineMs)
-        this.#onStopped = () => {
-          cancel()
-          resolve()
-        }
-        this.input({ type: 'stop' })
-      })
+      const { ended, end } = startWait(this.#options.clock, deadlineMs)
+      this.#onStopped = end
+      this.input({ type: 'stop' })
+      await ended
     }
     await this.end(new GoetheError('GOETHE_CLOSED', 'The member was stopped'))
   }

@@ -1,5 +1,6 @@
 /** Executes operators' commands to a cluster through one of its members. */
 import { type Clock, GoetheError } from '@goethe/core'
+import { pause } from '@goethe/core/internal'
 import type { ClusterMember as Member } from '../cluster-member.js'
 import { MajorityClock } from '../log/majority-clock.js'
 import { type ClusterStatus, clusterStatus } from './cluster-report.js'
@@ -200,7 +201,7 @@ export class ClusterOperations {
   async #comes(condition: () => boolean, waitMs = patienceMs): Promise<boolean> {
     for (let waitedMs = 0; waitedMs < waitMs; waitedMs += lookMs) {
       if (condition()) return true
-      await new Promise<void>((resolve) => this.#options.clock.setTimer(resolve, lookMs))
+      await pause(this.#options.clock, lookMs)
     }
     return condition()
   }

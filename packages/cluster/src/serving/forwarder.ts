@@ -9,6 +9,7 @@ import {
   type GoetheErrorCode,
   isGoetheError,
 } from '@goethe/core'
+import { startWait } from '@goethe/core/internal'
 import type { Method, Send } from '@goethe/protocol'
 import type { ClusterMember } from '../cluster-member.js'
 import { AppendOrder, type AppendTurn } from './append-order.js'
@@ -173,10 +174,9 @@ export class Forwarder {
 
   #pause(signal: AbortSignalLike | undefined, turn: AppendTurn | undefined): Promise<void> {
     const { clock, retryDelayMs } = this.#options
-    return this.#until(signal, (resolve) => {
-      if (turn) turn.wake = resolve
-      return clock.setTimer(resolve, retryDelayMs)
-    })
+    const { ended, end } = startWait(clock, retryDelayMs, signal)
+    if (turn) turn.wake = end
+    return ended
   }
 
   async #carry<Request, Response>(
@@ -219,27 +219,9 @@ export class Forwarder {
     lsn: number,
     signal: AbortSignalLike | undefined,
   ): Promise<void> {
-    const { clock } = this.#options
-    await this.#until(
-      signal,
-      (resolve) => member.whenApplied(lsn, resolve),
-      (resolve) => clock.setTimer(resolve, visibleMsMax),
-    )
-  }
-
-  /** Resolves when the first event happens or the signal fires. Then it cancels all events. */
-  async #until(
-    signal: AbortSignalLike | undefined,
-    ...events: ((resolve: () => void) => () => void)[]
-  ): Promise<void> {
-    if (signal?.aborted === true) return
-    const ends: (() => void)[] = []
-    await new Promise<void>((resolve) => {
-      for (const event of events) ends.push(event(resolve))
-      if (signal === undefined) return
-      signal.addEventListener('abort', resolve, { once: true })
-      ends.push(() => signal.removeEventListener('abort', resolve))
-    })
-    for (const end of ends) end()
+    const { ended, end } = startWait(this.#options.clock, visibleMsMax, signal)
+    const stopWaiting = member.whenApplied(lsn, end)
+    await ended
+    stopWaiting()
   }
 }

@@ -5,7 +5,7 @@
  * transaction mode: each statement waits until no transaction is open, and a BEGIN takes PGlite's own lock until the
  * transaction ends. Several pools on one database therefore need not know each other.
  */
-import { ArgumentError, GoetheError, nextTurn, systemClock } from '@goethe/core/basics'
+import { ArgumentError, GoetheError, nextTurn, pause, systemClock } from '@goethe/core/basics'
 import {
   type PGliteStatements,
   type Statement,
@@ -140,7 +140,7 @@ async function whenFree<Result>(
       throw new GoetheError('GOETHE_CLOSED', message)
     }
     if (!database.isInTransaction()) return await use()
-    await new Promise<void>((resolve) => systemClock().setTimer(resolve, lookMs))
+    await pause(systemClock(), lookMs)
   }
   throw new GoetheError(
     'GOETHE_UNAVAILABLE',

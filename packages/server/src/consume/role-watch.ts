@@ -3,7 +3,7 @@
  * when that is possible. It runs from the first question until `stop`.
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/internal'
+import { elapsedMsOf, inTime } from '@goethe/core/internal'
 import { everybody } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 
@@ -107,12 +107,12 @@ export class RoleWatch {
   /** Gives the server one chance before it refuses a request: its trouble may concern only upkeep. Never rejects. */
   async tryToConfirm(): Promise<void> {
     if (this.refusal() === undefined) return
-    await (this.#attempt ??= new Promise((resolve) => {
-      const stopTimer = this.#clock.setTimer(resolve, doubtMs, 'background')
-      void this.confirm()
-        .then(resolve, () => resolve())
-        .finally(stopTimer)
-    }))
+    await (this.#attempt ??= inTime(
+      this.#clock,
+      doubtMs,
+      this.confirm().catch(() => undefined),
+      'background',
+    ))
   }
 
   stop(): void {

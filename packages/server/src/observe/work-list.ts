@@ -9,7 +9,7 @@ import {
   type ProjectionDescription,
   isGoetheError,
 } from '@goethe/core'
-import { dateOf, elapsedMsOf, replayConsumer } from '@goethe/core/internal'
+import { dateOf, elapsedMsOf, inTime, replayConsumer } from '@goethe/core/internal'
 import { type JournalFailures, failuresOfJournals } from './workflow-metrics.js'
 
 export interface CursorCounts extends Pick<
@@ -69,10 +69,7 @@ export class WorkList {
   async get(): Promise<Work> {
     if (this.#elapsedMs() < this.#pausedUntilMs) return this.#last
     const listing = (this.#listing ??= this.#list().finally(() => (this.#listing = undefined)))
-    return new Promise((resolve, reject) => {
-      const cancel = this.#clock.setTimer(() => resolve(this.#last), listWaitMs, 'background')
-      void listing.then(resolve, reject).finally(cancel)
-    })
+    return (await inTime(this.#clock, listWaitMs, listing, 'background')) ?? this.#last
   }
 
   async #list(): Promise<Work> {

@@ -1,5 +1,6 @@
 /** Opens the log of a server in PostgreSQL. */
 import type { EventLog } from '@goethe/core'
+import { inTime } from '@goethe/core/internal'
 import {
   type PostgresLog,
   type PostgresLogOptions,
@@ -55,10 +56,7 @@ async function openLog(
   steps.done('database log', async () => void log.close())
   logEvents(log, logger)
   // During an outage, the running calls would keep the server beyond its deadline.
-  const close = (deadlineMs: number): Promise<void> =>
-    new Promise((resolve, reject) => {
-      log.close().finally(clock.setTimer(resolve, deadlineMs)).then(resolve, reject)
-    })
+  const close = (deadlineMs: number): Promise<void> => inTime(clock, deadlineMs, log.close())
   return { log, close }
 }
 

@@ -1,5 +1,6 @@
 /** Stores the reports of one attempt of a step: the first at once, and later ones at growing intervals. */
 import { systemClock } from '@goethe/core'
+import { startWait } from '@goethe/core/internal'
 import { unlessConflict } from '../journal/journal.js'
 import { type Draft, draft, endTypes, runTag, withUse } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'
@@ -59,12 +60,8 @@ export class Progress {
   #pause(): Promise<void> {
     const ageMs = performance.now() - this.#beganMs
     const delayMs = Math.max(progressIntervalMs, ageMs * progressIntervalShare)
-    return new Promise((resolve) => {
-      const cancelTimer = systemClock().setTimer(resolve, delayMs, 'background')
-      this.#endPause = () => {
-        cancelTimer()
-        resolve()
-      }
-    })
+    const { ended, end } = startWait(systemClock(), delayMs, undefined, 'background')
+    this.#endPause = end
+    return ended
   }
 }

@@ -1,4 +1,5 @@
 /** Counts the calls that have failed in a row, and spaces the calls out once that looks like an outage. */
+import { startWait } from '../api/wait.js'
 import type { BatchSettings } from './batch-settings.js'
 
 /** So many failed calls in a row look like an outage. One bad event in the largest batch causes at most 15. */
@@ -44,16 +45,11 @@ export class CallPacer {
 
   pause(): Promise<void> {
     const { clock, outagePauseMs, warnOfPauses } = this.#settings
-    return new Promise((resolve) => {
-      const end = (): void => {
-        this.#pauses.delete(end)
-        stopTimer()
-        resolve()
-      }
-      const stopTimer = clock.setTimer(end, outagePauseMs)
-      this.#pauses.add(end)
-      // The program may close the worker when it gets the warning.
-      warnOfPauses()
-    })
+    const { ended, end } = startWait(clock, outagePauseMs)
+    this.#pauses.add(end)
+    void ended.then(() => this.#pauses.delete(end))
+    // The program may close the worker when it gets the warning.
+    warnOfPauses()
+    return ended
   }
 }

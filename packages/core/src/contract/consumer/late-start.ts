@@ -1,6 +1,7 @@
 /** Keeps a new consumer from joining its log before the future time of its option `from`; see future-starts.ts. */
-import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
+import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { ConsumerOptions } from '../api/consumer-api.js'
+import { startWait } from '../api/wait.js'
 import { checkCursorTopics, shareTopic } from '../arguments/cursor-topics.js'
 import { nanosecondsPerMs } from '../clock.js'
 import type { CursorOwner } from '../cursor/cursor-owner.js'
@@ -62,15 +63,11 @@ export class LateStart {
     const { clock, sleepers } = this.#owner.starts
     const leftMs = Number(this.#start / nanosecondsPerMs - clock.now() / nanosecondsPerMs)
     if (leftMs <= 0 || signal?.aborted) return
-    const woken = new Promise<void>((resolve) => (this.#wake = resolve))
-    const wake = this.#wake!
-    const stopTimer = clock.setTimer(wake, Math.min(leftMs, delayMsMax))
-    const stopListening = signal && onAbort(signal, wake)
-    sleepers.add(wake)
-    await woken
-    sleepers.delete(wake)
-    stopListening?.()
-    stopTimer()
+    const { ended, end } = startWait(clock, Math.min(leftMs, delayMsMax), signal)
+    this.#wake = end
+    sleepers.add(end)
+    await ended
+    sleepers.delete(end)
   }
 
   end(): void {

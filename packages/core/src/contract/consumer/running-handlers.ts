@@ -3,6 +3,7 @@
  * of them, and delivers their events again. Such an event waits here, and so does one that must follow it.
  */
 import type { LogEvent } from '../api/log-event.js'
+import { inTime } from '../api/wait.js'
 import type { Clock } from '../clock.js'
 import { workerReturnMs } from '../limits.js'
 import { OpenWorkers } from './open-workers.js'
@@ -67,11 +68,8 @@ export function shareHandlers(log: object, handlers: RunningHandlers): void {
  * Waits a while for the present handlers, because the next log cannot hear of them. It is no method, so that the web
  * client can leave it out.
  */
-export function waitForHandlers(handlers: RunningHandlers, clock: Clock): Promise<void> {
-  return new Promise((resolve) => {
-    const cancel = clock.setTimer(resolve, workerReturnMs, 'background')
-    void handlersEnded(handlers).then(cancel).then(resolve)
-  })
+export async function waitForHandlers(handlers: RunningHandlers, clock: Clock): Promise<void> {
+  await inTime(clock, workerReturnMs, handlersEnded(handlers), 'background')
 }
 
 function handlersEnded({ consumers }: RunningHandlers): Promise<unknown> {

@@ -1,3 +1,4 @@
+import { startWait } from '../../contract/api/wait.js'
 import { type Clock, elapsedMsOf } from '../../contract/clock.js'
 
 /** A step seems very long if the process was stopped or the disk hung. An erasure must not wait as long again. */
@@ -47,13 +48,9 @@ export class StepPauses {
     if (pauseMs <= 0 || this.#isEnded) return
     // A step seems long if a test has moved its clock meanwhile. That test may now wait for a call instead of moving it again.
     if (this.#kind !== 'background' && this.#standsStill()) return
-    await new Promise<void>((resolve) => {
-      const cancel = this.#clock.setTimer(resolve, pauseMs, this.#kind)
-      this.#endPause = () => {
-        cancel()
-        resolve()
-      }
-    })
+    const { ended, end } = startWait(this.#clock, pauseMs, undefined, this.#kind)
+    this.#endPause = end
+    await ended
   }
 
   /** A real clock moves while this code runs, but a manual one and fake timers do not. */

@@ -1,5 +1,6 @@
 import type { Writable } from 'node:stream'
 import type { Clock } from '@goethe/core'
+import { startWait } from '@goethe/core/internal'
 
 /** The responses that a mounted handler is still writing. It must leave the application's other connections alone. */
 export class OpenResponses {
@@ -22,12 +23,9 @@ export class OpenResponses {
   /** Waits for their ends, and cuts off those that are open at the deadline. */
   async end(deadlineMs: number): Promise<void> {
     if (this.#open.size === 0) return
-    let cancel!: () => void
-    await new Promise<void>((resolve) => {
-      this.#onEmpty = resolve
-      cancel = this.#clock.setTimer(resolve, deadlineMs)
-    })
-    cancel()
+    const { ended, end } = startWait(this.#clock, deadlineMs)
+    this.#onEmpty = end
+    await ended
     for (const cutOff of this.#open.values()) cutOff()
   }
 }
