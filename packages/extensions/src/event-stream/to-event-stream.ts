@@ -1,6 +1,6 @@
 /** Sends events to web pages, which receive them with `EventSource`. */
-import { ArgumentError, type LogEvent, isGoetheError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { ArgumentError, type LogEvent, isGoetheError, systemClock } from '@goethe/core'
+import { describeValue, withHeartbeats } from '@goethe/core/internal'
 
 export interface EventStreamOptions {
   /**
@@ -46,24 +46,20 @@ export function streamOf(
 ): ReadableStream<LogEvent['payload']> {
   const batches = events.batches()
   const encoder = new TextEncoder()
-  let next: ReturnType<typeof batches.next> | undefined
+  const paced = withHeartbeats(batches, systemClock(), heartbeatMs)
   return new ReadableStream({
     start(controller) {
       if (head !== '') controller.enqueue(encoder.encode(head))
     },
     async pull(controller) {
       // The browser connects again, perhaps to another server.
-      next ??= batches.next().catch(endIfStopped)
-      const result = await orSilence(next, heartbeatMs)
-      if (result === undefined) {
-        controller.enqueue(encoder.encode(heartbeat))
-        return
-      }
-      next = undefined
+      const result = await paced.next().catch(endIfStopped)
       if (result.done === true) controller.close()
+      else if (result.value === undefined) controller.enqueue(encoder.encode(heartbeat))
       else controller.enqueue(encoder.encode(result.value.map(textOf).join('')))
     },
     async cancel() {
+      // A generator would return only after its next batch or heartbeat.
       await batches.return?.()
     },
   })
@@ -77,19 +73,4 @@ function endIfStopped(error: unknown): IteratorResult<LogEvent[]> {
 
 function textOf(event: LogEvent): string {
   return `id: ${event.id}\ndata: ${JSON.stringify(event)}\n\n`
-}
-
-/** Resolves with undefined if the result takes longer. */
-async function orSilence<Result>(result: Promise<Result>, ms: number): Promise<Result | undefined> {
-  let timer: ReturnType<typeof setTimeout> | undefined
-  const silence = new Promise<undefined>((resolve) => {
-    timer = setTimeout(() => {
-      resolve(undefined)
-    }, ms)
-  })
-  try {
-    return await Promise.race([result, silence])
-  } finally {
-    clearTimeout(timer)
-  }
 }

@@ -3,7 +3,7 @@
  * the text, so a slow reader costs only the memory for what is in flight to it.
  */
 import { type Clock, type LogEvent, isGoetheError } from '@goethe/core'
-import { carriedMs, textOfPeriodEvent } from '@goethe/core/internal'
+import { carriedMs, textOfPeriodEvent, withHeartbeats } from '@goethe/core/internal'
 import { type PayloadFormat, eventJson } from '../call/event-json.js'
 import { problemOf } from '../call/problem.js'
 import { type Continuity, highestIdOf } from '../../store/read-continuity.js'
@@ -59,7 +59,7 @@ export async function* eventFeed(
     // The client waits for the headers, which are sent with the first bytes.
     if (format === 'sse') yield headText(options)
     else if (follows) yield ''
-    for await (const events of withHeartbeats(batches, options)) {
+    for await (const events of withHeartbeats(batches, options.clock, options.heartbeatMs)) {
       if (events === undefined) {
         yield format === 'sse' ? ': heartbeat\n\n' : newline
         continue
@@ -97,41 +97,6 @@ export async function* eventFeed(
 function problemText(error: unknown, format: FeedOptions['format']): string {
   const { body } = problemOf(error)
   return format === 'sse' ? `event: problem\ndata: ${body}\n\n` : `{"problem":${body}}\n`
-}
-
-/** Yields the batches, and undefined whenever none has arrived for `heartbeatMs`. */
-async function* withHeartbeats(
-  batches: AsyncIterableIterator<LogEvent[]>,
-  { clock, heartbeatMs }: FeedOptions,
-): AsyncGenerator<LogEvent[] | undefined> {
-  try {
-    for (;;) {
-      const next = batches.next()
-      // Adds only one listener to `next`, which may stay pending for days on a quiet topic. Racing
-      // it with each heartbeat would add a listener every time.
-      let wake = (): void => undefined
-      let settled = false
-      const onSettled = (): void => {
-        settled = true
-        wake()
-      }
-      next.then(onSettled, onSettled)
-      while (!settled) {
-        let cancel = (): void => undefined
-        await new Promise<void>((resolve) => {
-          wake = resolve
-          if (heartbeatMs !== undefined) cancel = clock.setTimer(resolve, heartbeatMs)
-        })
-        cancel()
-        if (!settled) yield undefined
-      }
-      const result = await next
-      if (result.done) return
-      yield result.value
-    }
-  } finally {
-    await batches.return?.()
-  }
 }
 
 /**
