@@ -1,7 +1,7 @@
 /** Describes the events that a dry run would have appended. */
+import { plural } from '@goethe/core/internal'
 import type { InputEvent } from '@goethe/input'
 import { escapeControls, payloadFields, showPayload } from '../output/payload.js'
-import { plural } from '../output/quantity-text.js'
 
 const shownEventsMax = 5
 const shownCharactersMax = 300

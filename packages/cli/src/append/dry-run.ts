@@ -1,12 +1,12 @@
 /** Reads and checks an input as `append` or `import` would, and stores nothing. */
 import type { EventLogApi } from '@goethe/core'
+import { plural } from '@goethe/core/internal'
 import type { ImportPlan, InputError } from '@goethe/input'
 import { type LogCommandOptions, isJson } from '../opening/log-command.js'
 import { placeOf } from '../opening/log-place.js'
 import { isVacant, withLog } from '../opening/open-log.js'
 import { databaseState } from '../opening/open-postgres.js'
 import { Failure, linesOfError } from '../output/failure.js'
-import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { leftOutRowsOf } from './bad-rows-run.js'
 import { DryRunSummary } from './dry-run-summary.js'

@@ -1,5 +1,6 @@
 /** Appends the events of `goethe import`, and says how to continue if that stops. */
 import type { EventLogApi } from '@goethe/core'
+import { plural } from '@goethe/core/internal'
 import {
   BatchAppender,
   type EventOptions,
@@ -17,7 +18,6 @@ import { endingOf } from '../ending.js'
 import { type FormatOptions, isJson } from '../opening/log-command.js'
 import { exitCode } from '../output/exit-code.js'
 import { exitCodeOf } from '../output/failure.js'
-import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { isPipe, removesStoredLines, storedLinesNote, tellAppended } from './append-summary.js'
 import { discardBadRows, leftOutRowsOf, tellBadRowFiles } from './bad-rows-run.js'

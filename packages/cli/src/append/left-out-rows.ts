@@ -2,11 +2,11 @@
  * Accounts for the rows that --skip-bad-rows leaves out. The choice never depends on the log's events, so a command that
  * continues an interrupted one leaves out the same rows.
  */
+import { formatCount, plural } from '@goethe/core/internal'
 import type { InputError, InputEvent } from '@goethe/input'
 import { Failure } from '../output/failure.js'
 import type { Output } from '../output/output.js'
 import { escapeControls } from '../output/payload.js'
-import { formatCount, plural } from '../output/quantity-text.js'
 import type { BadRow, BadRowFiles } from './bad-row-files.js'
 import type { RefusedRows } from './refused-rows.js'
 

@@ -3,10 +3,14 @@
  * decides about a real append, because its clock and its limits may differ from those of the command.
  */
 import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
-import { eventBytesMaxDefault, futureTimeMsMax, nameBytes } from '@goethe/core/internal'
+import {
+  eventBytesMaxDefault,
+  formatCount,
+  futureTimeMsMax,
+  nameBytes,
+} from '@goethe/core/internal'
 import { InputError, type InputEvent, type InputRecord } from '@goethe/input'
 import { linesOfError } from '../output/failure.js'
-import { formatCount } from '../output/quantity-text.js'
 import { skipAdvice, withAdvice } from './row-advice.js'
 
 const rowFaults: Partial<Record<GoetheErrorCode, string>> = {

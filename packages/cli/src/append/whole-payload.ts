@@ -3,10 +3,9 @@ import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import type { Client } from '@goethe/client'
 import type { EventLogApi } from '@goethe/core'
-import { eventBytesMaxDefault } from '@goethe/core/internal'
+import { eventBytesMaxDefault, formatSize } from '@goethe/core/internal'
 import { unreadable } from '@goethe/input'
 import { Failure, isExplained } from '../output/failure.js'
-import { formatSize } from '../output/quantity-text.js'
 
 /** Reads a whole file. */
 export async function wholeFile(log: EventLogApi, path: string): Promise<Uint8Array> {

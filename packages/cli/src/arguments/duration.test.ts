@@ -1,7 +1,7 @@
+import { durationInWords, formatDuration } from '@goethe/core/internal'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseAge, parseDuration, parsePositiveDuration } from './duration.js'
-import { durationInWords, formatDuration } from '../output/duration-text.js'
 
 test.each([
   ['500ms', 500],

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { parseCount, parseSize } from './quantity.js'
-import { formatSize, plural } from '../output/quantity-text.js'
 
 test.each([
   ['512', 512],
@@ -21,18 +20,4 @@ test.each(['', 'GB', '-1GB', '0', '1EB', 'ten'])('%j is no size', (text) => {
 
 test.each(['0', '-1', '1.5', 'all', ''])('%j is no count', (text) => {
   expect(() => parseCount(text)).toThrow('a whole number from 1')
-})
-
-test.each([
-  [0, '0 B'],
-  [999, '999 B'],
-  [1000, '1.0 kB'],
-  [17_123_456, '17.1 MB'],
-  [999_600, '1.0 MB'],
-])('%i bytes are shown as %s', (bytes, text) => {
-  expect(formatSize(bytes)).toBe(text)
-})
-
-test('only one is singular', () => {
-  expect([plural(1, 'event'), plural(2000, 'event')]).toEqual(['1 event', '2,000 events'])
 })

@@ -1,6 +1,5 @@
 import type { ClusterStatus } from '@goethe/client'
-import { formatDuration } from '../output/duration-text.js'
-import { formatCount } from '../output/quantity-text.js'
+import { formatCount, formatDuration } from '@goethe/core/internal'
 
 /** The progress of a member on its way into the in-sync set. */
 export interface Arrival {

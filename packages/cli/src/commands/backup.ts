@@ -1,4 +1,5 @@
 import { type EventLogApi, GoetheError, isGoetheError } from '@goethe/core'
+import { formatSize, plural } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { countEvents } from '../listing/all-topics.js'
 import { otherHistory } from '../backup/backup-series.js'
@@ -8,7 +9,6 @@ import { type LogCommandOptions, isJson, logCommand } from '../opening/log-comma
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { Progress } from '../output/progress.js'
-import { formatSize, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 type Options = LogCommandOptions & BackupRange & { skipDamaged?: true }

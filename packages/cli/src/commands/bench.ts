@@ -1,15 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import { type Durability, type EventLogApi, isGoetheError } from '@goethe/core'
+import { formatCount, formatDuration, formatSize } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { type BenchResult, runBench } from '../bench/bench-run.js'
 import { durabilityText } from '../output/durability-text.js'
-import { formatDuration } from '../output/duration-text.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { Progress } from '../output/progress.js'
 import { parseCount, parseSize } from '../arguments/quantity.js'
-import { formatCount, formatSize } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { tableLines } from '../output/table.js'
 
@@ -99,7 +98,7 @@ const columns = [
   { title: 'TOOK', cell: ({ ms }: BenchResult) => formatDuration(ms), right: true },
   {
     title: 'EVENTS/S',
-    cell: ({ eventsPerSecond }: BenchResult) => formatCount(eventsPerSecond),
+    cell: ({ eventsPerSecond }: BenchResult) => formatCount(Math.round(eventsPerSecond)),
     right: true,
   },
   {

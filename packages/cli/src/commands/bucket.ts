@@ -1,3 +1,4 @@
+import { formatDuration, formatSize, plural } from '@goethe/core/internal'
 import { Command } from 'commander'
 import { formatTime } from '../arguments/time.js'
 import {
@@ -21,12 +22,10 @@ import {
 import { type ServerPlace, notForPostgres, placeOf } from '../opening/log-place.js'
 import { isVacant, openServer } from '../opening/open-log.js'
 import { withDownload } from '../output/bucket-progress.js'
-import { formatDuration } from '../output/duration-text.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
-import { formatSize, plural } from '../output/quantity-text.js'
 import { fieldLines } from '../output/table.js'
 import type { Shell } from '../shell.js'
 import { gapNote } from './restore-bucket.js'

@@ -1,6 +1,6 @@
+import { formatDuration } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { withCluster } from '../cluster/cluster-call.js'
-import { formatDuration } from '../output/duration-text.js'
 import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'

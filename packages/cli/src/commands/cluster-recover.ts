@@ -1,4 +1,5 @@
 import type { ClusterMember, ClusterStatus } from '@goethe/client'
+import { formatCount } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { withCluster } from '../cluster/cluster-call.js'
 import { confirm } from '../removal/confirm.js'
@@ -6,7 +7,6 @@ import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
-import { formatCount } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 interface RecoverOptions extends LogCommandOptions {

@@ -6,17 +6,15 @@ import type {
   LimitDescription,
   RunningEvent,
 } from '@goethe/core'
-import { isOverSeveral, originOf } from '@goethe/core/internal'
+import { formatCount, formatDuration, isOverSeveral, originOf, plural } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { cursorPages } from '../listing/cursor-pages.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { parseSelector } from '../arguments/position.js'
-import { formatDuration } from '../output/duration-text.js'
 import { withManual } from '../output/manual.js'
 import { checkListedTopic } from '../arguments/named-topic.js'
 import { withLog } from '../opening/open-log.js'
 import { escapeControls } from '../output/payload.js'
-import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { tableLines } from '../output/table.js'
 import { formatTime } from '../arguments/time.js'

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { type Finding, bad, good } from '@goethe/core/internal'
+import { type Finding, bad, good, plural } from '@goethe/core/internal'
 import { type BucketPlaceOptions, bucketOf, withBucketOptions } from '../opening/bucket-place.js'
 import { examineBucket } from '../doctor/doctor-bucket.js'
 import { examineDirectory } from '../doctor/doctor-directory.js'
@@ -10,7 +10,6 @@ import { type LogCommandOptions, isJson, logCommand } from '../opening/log-comma
 import { placeOf } from '../opening/log-place.js'
 import { withManual } from '../output/manual.js'
 import type { Colors } from '../output/output.js'
-import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { version } from '../version.js'
 

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { createGzip } from 'node:zlib'
 import type { LogEvent, TopicSelector } from '@goethe/core'
+import { plural } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import {
   type CsvOptions,
@@ -25,7 +26,6 @@ import { NewFile, fileAt } from '../backup/new-file.js'
 import { withLog } from '../opening/open-log.js'
 import { jsonLine } from '../output/json-line.js'
 import { parseSelector, positionHelp } from '../arguments/position.js'
-import { plural } from '../output/quantity-text.js'
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
 

@@ -1,5 +1,5 @@
 import type { HistogramBucket, HistogramOptions, TopicSelector } from '@goethe/core'
-import { TimeZone, bucketWidthOfText } from '@goethe/core/internal'
+import { TimeZone, bucketWidthOfText, formatCount, formatSize } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
@@ -8,7 +8,6 @@ import type { Output } from '../output/output.js'
 import { valueOfText } from '../arguments/parsed-text.js'
 import { idOrTimeParser, parseSelector } from '../arguments/position.js'
 import { withLocalDates } from '../arguments/zone-option.js'
-import { formatCount, formatSize } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, HistogramOptions {

@@ -1,3 +1,4 @@
+import { formatDuration } from '@goethe/core/internal'
 import { Command } from 'commander'
 import { type LogCommandOptions, formatOptions, isJson } from '../opening/log-command.js'
 import {
@@ -7,7 +8,6 @@ import {
   schemaOf,
 } from '../opening/log-place.js'
 import { databaseState, existingLog, upgradedSchema } from '../opening/open-postgres.js'
-import { formatDuration } from '../output/duration-text.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
 

@@ -4,14 +4,13 @@ import {
   type ProjectionDescription,
   type ReadTopics,
 } from '@goethe/core'
-import { isTopicList } from '@goethe/core/internal'
+import { formatCount, isTopicList, plural } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { formatTime } from '../arguments/time.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withLog } from '../opening/open-log.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
-import { formatCount, plural } from '../output/quantity-text.js'
 import { tableLines } from '../output/table.js'
 import type { Shell } from '../shell.js'
 

@@ -1,8 +1,8 @@
 import { isGoetheError } from '@goethe/core'
+import { formatCount, plural } from '@goethe/core/internal'
 import type { RepairNote, RepairReport } from '@goethe/core/repair'
 import { Command } from 'commander'
 import { repairLog } from '../opening/directory-openers.js'
-import { formatCount, plural } from '../output/quantity-text.js'
 import { type FormatOptions, formatOptions, isJson } from '../opening/log-command.js'
 import {
   type PlaceOptions,

@@ -6,7 +6,7 @@ import {
   type TransferResult,
   isGoetheError,
 } from '@goethe/core'
-import { hasLoss } from '@goethe/core/internal'
+import { formatSize, hasLoss, plural } from '@goethe/core/internal'
 import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
 import { idOrTimeParser } from '../arguments/position.js'
@@ -20,7 +20,6 @@ import { type LogCommandOptions, isJson, logCommand } from '../opening/log-comma
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { Progress } from '../output/progress.js'
-import { formatSize, plural } from '../output/quantity-text.js'
 import { restoreChain } from '../backup/restore-chain.js'
 import type { Shell } from '../shell.js'
 import { type RestoreOptions, restoreBucket } from './restore-bucket.js'

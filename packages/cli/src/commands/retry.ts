@@ -1,5 +1,5 @@
 import type { TopicSelector } from '@goethe/core'
-import { checkCursorTopics, describeTopics } from '@goethe/core/internal'
+import { checkCursorTopics, describeTopics, plural } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseSelector } from '../arguments/position.js'
@@ -7,7 +7,6 @@ import { type LogCommandOptions, isJson, logCommand } from '../opening/log-comma
 import { withLog } from '../opening/open-log.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
-import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, MatchOptions {

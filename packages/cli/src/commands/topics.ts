@@ -1,4 +1,5 @@
 import type { EventLogApi, TopicDescription } from '@goethe/core'
+import { formatCount, formatSize } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { mapSome, topicPages } from '../listing/all-topics.js'
 import { ifAllowed } from '../listing/if-allowed.js'
@@ -6,7 +7,6 @@ import { type LogCommandOptions, isJson, logCommand } from '../opening/log-comma
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { escapeControls } from '../output/payload.js'
-import { formatCount, formatSize } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { tableLines } from '../output/table.js'
 import { formatTime } from '../arguments/time.js'

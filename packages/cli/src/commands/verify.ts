@@ -1,4 +1,5 @@
 import type { VerifyStep } from '@goethe/core'
+import { formatCount, plural } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
@@ -7,7 +8,6 @@ import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { escapeControls } from '../output/payload.js'
 import { Progress } from '../output/progress.js'
-import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 export function verifyCommand(shell: Shell): Command {

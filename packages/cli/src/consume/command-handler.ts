@@ -1,10 +1,9 @@
 /** Handles deliveries with the command of `goethe consume --exec`. */
 import { type Delivery, type TopicSelector, systemClock } from '@goethe/core'
 import { letterTopicOf, sharedLetterTopic } from '@goethe/core/engine'
-import { checkConsumerOptions, onAbort } from '@goethe/core/internal'
+import { checkConsumerOptions, formatDuration, onAbort } from '@goethe/core/internal'
 import type { DeliveryHandler } from './delivery-loop.js'
 import { isByEnding, runForEvent } from './event-command.js'
-import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
 import { escapeControls } from '../output/payload.js'
 import type { ProcessGroups } from './process-groups.js'

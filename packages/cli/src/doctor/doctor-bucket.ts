@@ -1,9 +1,8 @@
 import type { BucketOptions } from '@goethe/bucket'
 import type { ServerStatus } from '@goethe/client'
 import { isGoetheError } from '@goethe/core'
-import { type Finding, bad, good, warning } from '@goethe/core/internal'
+import { type Finding, bad, formatDuration, good, warning } from '@goethe/core/internal'
 import { formatTime } from '../arguments/time.js'
-import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
 import { escapeControls } from '../output/payload.js'
 

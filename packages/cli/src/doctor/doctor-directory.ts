@@ -2,13 +2,19 @@ import { constants } from 'node:fs'
 import { access, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type EventLog, type EventLogApi, isGoetheError } from '@goethe/core'
-import { type Finding, bad, good, warning } from '@goethe/core/internal'
+import {
+  type Finding,
+  bad,
+  formatCount,
+  formatDuration,
+  formatSize,
+  good,
+  warning,
+} from '@goethe/core/internal'
 import { trimFindings } from './doctor-trims.js'
 import { openLog } from '../opening/open-log.js'
-import { formatDuration } from '../output/duration-text.js'
 import { Failure, messageOf } from '../output/failure.js'
 import { openStore } from '../opening/directory-openers.js'
-import { formatCount, formatSize } from '../output/quantity-text.js'
 
 const freeBytesLow = 1_000_000_000
 const freeBytesMin = 100_000_000

@@ -1,10 +1,9 @@
 import type { ServerStatus } from '@goethe/client'
 import { isGoetheError, silenceWarnings } from '@goethe/core'
-import { type Finding, bad, good } from '@goethe/core/internal'
+import { type Finding, bad, formatDuration, good } from '@goethe/core/internal'
 import { notListed, trimFindings } from './doctor-trims.js'
 import type { PostgresPlace } from '../opening/log-place.js'
 import { databaseState, existingLog, toolOptions } from '../opening/open-postgres.js'
-import { formatDuration } from '../output/duration-text.js'
 import { Failure, messageOf } from '../output/failure.js'
 
 /** Checks a database, from the connection to the lock of its log. */

@@ -1,6 +1,5 @@
+import { formatCount, formatDuration, formatSize } from '@goethe/core/internal'
 import { SingleBar } from 'cli-progress'
-import { formatDuration } from './duration-text.js'
-import { formatCount, formatSize } from './quantity-text.js'
 import type { Output } from './output.js'
 
 const units = { events: formatCount, entries: formatCount, bytes: formatSize } as const
@@ -64,7 +63,7 @@ export class Progress {
     return {
       title,
       done: unit === 'bytes' ? units[unit](done) : `${units[unit](done)} ${unit}`,
-      rate: `${units[unit](rate)}/s`,
+      rate: `${units[unit](Math.round(rate))}/s`,
       left: leftMs === undefined ? '' : `${formatDuration(Math.max(leftMs, 0))} left`,
     }
   }

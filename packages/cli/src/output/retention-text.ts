@@ -1,6 +1,5 @@
 import type { Retention } from '@goethe/core'
-import { durationInWords } from './duration-text.js'
-import { formatCount, formatSize } from './quantity-text.js'
+import { durationInWords, formatCount, formatSize } from '@goethe/core/internal'
 
 /** Describes what a topic keeps, as the end of a sentence. */
 export function retentionText(retention: Retention | null): string {

@@ -1,10 +1,10 @@
 /** What `goethe workflows` does with many runs. */
 import { ArgumentError } from '@goethe/core'
+import { plural } from '@goethe/core/internal'
 import type { RunStateName, RunStatus, WorkflowRuns } from '@goethe/workflows'
 import { confirm } from '../removal/confirm.js'
 import { type LogCommandOptions, isJson } from '../opening/log-command.js'
 import { escapeControls } from '../output/payload.js'
-import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { countLines, jsonOfRun, runListLines } from './run-view.js'
 

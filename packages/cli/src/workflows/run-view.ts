@@ -1,5 +1,5 @@
 /** The runs of workflows, as text for people. */
-import { readableJson } from '@goethe/core/internal'
+import { formatDuration, readableJson } from '@goethe/core/internal'
 import type {
   RunCounts,
   RunStateName,
@@ -12,7 +12,6 @@ import type {
   UndoCause,
 } from '@goethe/workflows'
 import { formatTime } from '../arguments/time.js'
-import { formatDuration } from '../output/duration-text.js'
 import type { Colors } from '../output/output.js'
 import { escapeControls } from '../output/payload.js'
 import { fieldLines, tableLines } from '../output/table.js'

@@ -6,10 +6,10 @@
  * it has been silent for too long. The coordinator is the external service, such as etcd, that a member needs to become
  * the leader.
  */
+import { formatCount } from '@goethe/core/internal'
 import type { ClusterMember, ClusterStatus } from '@goethe/protocol'
 import type { ClusterMemberStatus } from '../cluster-member.js'
 import { clockRemarks } from './clock-remarks.js'
-import { formatCount } from './format-count.js'
 import { recordRemarks } from './record-remarks.js'
 
 /** The fields of the status response from which the sentences are made. */

@@ -1,5 +1,5 @@
+import { formatCount } from '@goethe/core/internal'
 import type { ClusterMemberStatus } from '../cluster-member.js'
-import { formatCount } from './format-count.js'
 
 type Replica = ClusterMemberStatus['replica']
 

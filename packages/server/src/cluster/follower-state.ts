@@ -1,6 +1,6 @@
 /** The state of a member that does not lead, as its readers see it. */
-import { formatCount } from '@goethe/cluster/serving'
 import type { ClusterMemberStatus } from '@goethe/cluster'
+import { formatCount } from '@goethe/core/internal'
 import type { StoreState } from '../store/log-store.js'
 
 type Replica = Pick<

@@ -127,20 +127,3 @@ function partsOf(text: string): Part[] | undefined {
     return { count, unit: unit.length > 2 && unit !== 'min' ? unit.replace(/s$/, '') : unit }
   })
 }
-
-/** Rounds a duration to its two largest units: `3d 4h`, `1m 5s`, `12 ms`. */
-export function formatDuration(ms: number): string {
-  if (ms < 1000) return `${Math.round(ms)} ms`
-  const units = Object.entries(durationUnitsMs)
-    .filter(([unit]) => unit !== 'ms' && unit !== 'w')
-    .reverse()
-  let rest = Math.round(ms / 1000) * 1000
-  const parts: string[] = []
-  for (const [unit, width] of units) {
-    const count = Math.floor(rest / width)
-    rest -= count * width
-    if (count > 0 && parts.length < 2) parts.push(`${count}${unit}`)
-    else if (parts.length > 0) break
-  }
-  return parts.join(' ')
-}
