@@ -86,7 +86,7 @@ async function bench(shell: Shell, log: EventLogApi, options: Options): Promise<
     await remove(log, topic)
   }
   if (json) return
-  await output.lines(tableLines(results, columns, output.colors))
+  await output.lines(await tableLines(results, columns, output.colors))
   await notes.line(
     `\nPayloads of ${formatSize(options.size)}; an append is complete once it is ${durabilityText[durability]}.`,
   )

@@ -45,7 +45,7 @@ function statusCommand(shell: Shell): Command {
         await output.lines(status.summary.map(escapeControls))
         if (status.members.length === 0) return
         await output.line('')
-        await output.lines(tableLines(status.members, columnsOf(status), output.colors))
+        await output.lines(await tableLines(status.members, columnsOf(status), output.colors))
       })
     },
   )

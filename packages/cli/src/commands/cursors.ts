@@ -53,7 +53,7 @@ export function cursorsCommand(shell: Shell): Command {
             const used = optionalColumns.filter(({ cell }) =>
               cursors.some((one) => cell(one) !== ''),
             )
-            await output.lines(tableLines(cursors, [...columns, ...used], output.colors))
+            await output.lines(await tableLines(cursors, [...columns, ...used], output.colors))
             for (const cursor of cursors) {
               if (cursor.lastDeadLetter) await notes.line(await failureText(log, cursor))
             }
@@ -95,8 +95,10 @@ async function describe(
   const { instances, paused, limit, running, delayed } = consumer
   await output.line(`${plural(instances, 'worker')}${paused ? ', paused' : ''}`)
   if (limit) await output.line(`limit ${limitText(limit)}`)
-  if (running.length > 0) await output.lines(tableLines(running, runningColumns, output.colors))
-  if (delayed.length > 0) await output.lines(tableLines(delayed, retryingColumns, output.colors))
+  if (running.length > 0)
+    await output.lines(await tableLines(running, runningColumns, output.colors))
+  if (delayed.length > 0)
+    await output.lines(await tableLines(delayed, retryingColumns, output.colors))
 }
 
 /** Such as 'captions: 3 of 4 running, 100 per 1m, priority 1'. */

@@ -95,7 +95,7 @@ async function list(
   if (isJson(options, output)) {
     for (const { event } of letters) await output.json(eventFields(event, 'auto'))
   } else if (letters.length > 0) {
-    const [header, ...rows] = tableLines(letters, columns, output.colors)
+    const [header, ...rows] = await tableLines(letters, columns, output.colors)
     const lines = options.stacks
       ? rows.flatMap((row, at) => [row, ...stackLines(letters[at]!)])
       : rows

@@ -47,7 +47,7 @@ async function list({ output, notes }: Shell, log: EventLogApi, options: Options
   if (isJson(options, output)) {
     for (const projection of projections) await output.json(projection)
   } else if (projections.length > 0) {
-    await output.lines(tableLines(projections, columns, output.colors))
+    await output.lines(await tableLines(projections, columns, output.colors))
   } else {
     await notes.line('no projections yet')
   }

@@ -105,7 +105,7 @@ async function list(
   const events: WaitingEvent[] = []
   for await (const event of waiting(log, topics, { key, limit: limit + 1 })) events.push(event)
   if (events.length === 0) return notes.line('no scheduled events')
-  await output.lines(tableLines(events.slice(0, limit), columns, output.colors))
+  await output.lines(await tableLines(events.slice(0, limit), columns, output.colors))
   if (events.length > limit)
     await notes.line('More events are scheduled; --limit or --json lists them')
 }

@@ -41,7 +41,7 @@ export function topicsCommand(shell: Shell): Command {
           if (!isJson(options, output)) all.push(...topics)
           else for (const topic of topics) await output.json(topic)
         }
-        if (all.length > 0) await output.lines(tableLines(all, columns, output.colors))
+        if (all.length > 0) await output.lines(await tableLines(all, columns, output.colors))
         else if (!options.names && !isJson(options, output)) {
           await shell.notes.line(await noTopicsText(log, options.prefix))
         }

@@ -167,7 +167,7 @@ async function show(
 ): Promise<void> {
   const run = await runs.describe(id)
   if (isJson(options, output)) return output.json(jsonOfRun(run))
-  await output.lines(runLines(run, output.colors, options))
+  await output.lines(await runLines(run, output.colors, options))
 }
 
 async function cancel(

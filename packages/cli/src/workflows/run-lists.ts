@@ -37,7 +37,7 @@ export async function list(shell: Shell, runs: WorkflowRuns, options: ListOption
   if (rows.length === 0 && owing) return notes.line('no stopped runs that owe an undo')
   if (rows.length === 0 && held) return notes.line('no held runs')
   if (rows.length === 0) return notes.line(state === undefined ? 'no runs' : `no ${state} runs`)
-  await output.lines(runListLines(rows.slice(0, limit), output.colors))
+  await output.lines(await runListLines(rows.slice(0, limit), output.colors))
   if (rows.length > limit) await notes.line('There are more runs; --limit or --json lists them')
 }
 

@@ -19,7 +19,7 @@ import { fieldLines, tableLines } from '../output/table.js'
 /** Characters of a value in a table. --json prints all of it. */
 const previewLength = 80
 
-export function runListLines(runs: readonly RunStatus[], colors: Colors): string[] {
+export function runListLines(runs: readonly RunStatus[], colors: Colors): Promise<string[]> {
   return tableLines(runs, runColumns, colors)
 }
 
@@ -51,11 +51,11 @@ export function aftermathText({ id, afterFailure = [] }: RunDescription): string
 }
 
 /** The facts of a run, and its timeline. */
-export function runLines(
+export async function runLines(
   run: RunDescription,
   colors: Colors,
   { stacks }: { stacks?: true },
-): string[] {
+): Promise<string[]> {
   const { workflow, version, endedAt, error } = run
   const fields: (readonly [string, string | undefined])[] = [
     ['run', run.id],
@@ -79,7 +79,7 @@ export function runLines(
   const known = fields.flatMap(([name, text]) =>
     text ? [[name, escapeControls(text)] as const] : [],
   )
-  const [header, ...rows] = tableLines(run.timeline, timelineColumns, colors)
+  const [header, ...rows] = await tableLines(run.timeline, timelineColumns, colors)
   const timeline = stacks
     ? rows.flatMap((row, at) => [row, ...stackLines(run.timeline[at]!)])
     : rows
