@@ -1,6 +1,6 @@
 import type { Command, Option } from 'commander'
 import { exitCode } from '../output/exit-code.js'
-import { Failure } from '../output/failure.js'
+import { Failure } from '../output/failure-class.js'
 
 /**
  * Makes a command refuse options with an empty value. With an unset variable in `--data "$DIRECTORY"`, it would

@@ -4,23 +4,11 @@ import { InputError, type InputFault } from '@goethe/input'
 import { CommanderError } from 'commander'
 import { endingOf } from '../ending.js'
 import { exitCode } from './exit-code.js'
+import { Failure } from './failure-class.js'
 import { withoutPasswords } from './passwords.js'
 import { escapeControls } from './payload.js'
 
-/** An error that ends a command with an explanation, and optionally with advice. */
-export class Failure extends Error {
-  readonly advice: string | undefined
-  readonly exitCode: number
-
-  constructor(
-    message: string,
-    options: { advice?: string; exitCode?: number; cause?: unknown } = {},
-  ) {
-    super(message, 'cause' in options ? { cause: options.cause } : undefined)
-    this.advice = options.advice
-    this.exitCode = options.exitCode ?? exitCode.failed
-  }
-}
+export { Failure }
 
 /**
  * Returns the lines that explain an error to the user, with advice. Returns none if the error only
