@@ -18,7 +18,7 @@ export const mutants: Mutant[] = [
   {
     name: 'two consumers in PostgreSQL count the places of a limit at the same time',
     ...limits,
-    before: 'order by name desc limit 1 for no key update;',
+    before: 'order by name desc\n    limit 1\n    for no key update;',
     after: 'order by name desc limit 1;',
     title: 'wait for the call of another consumer',
   },
@@ -47,7 +47,7 @@ export const mutants: Mutant[] = [
   {
     name: 'upkeep in PostgreSQL resets a rate that has no worker',
     ...limits,
-    before: 'where l.kept_until <= goethe.limit_time(l, now) and',
+    before: 'where l.kept_until <= goethe.limit_time(l, now)\n      and',
     after: 'where',
     title: 'leaves no rows',
   },

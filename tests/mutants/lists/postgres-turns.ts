@@ -133,7 +133,7 @@ export const mutants: Mutant[] = [
     ...keys,
     promise: 'Erasure is finished',
     file: `${sql}/removal/erasure.sql`,
-    before: 'if not goethe.forget_gone_starts(job.topics, count_max) then',
+    before: 'if not goethe.forget_gone_starts(erasure.topics, count_max) then',
     after: 'if false then',
     title: 'keeps no hash of a value',
   },

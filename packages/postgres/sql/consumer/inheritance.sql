@@ -1,36 +1,48 @@
--- `inheritProgress`: a consumer with new topics continues from the cursors that its name has with other topics.
+-- `inheritProgress`: a consumer with new topics continues from the cursors that its name has with
+-- other topics.
 --
--- The heir reads from the first event that one of these sources has not finished, and skips what they have finished.
--- `cursors.sources` has the `last_use` of each source at that time, so the heir inherits again only after a source was
--- used again. `cursors.start_id` is where a cursor began that had nothing to inherit.
--- `cursors.kept_end` is the last id at the time when an heir with `from: 'end'` first had to wait.
+-- The heir reads from the first event that one of these sources has not finished, and skips what
+-- they have finished. `cursors.sources` has the `last_use` of each source at that time, so the heir
+-- inherits again only after a source was used again. `cursors.start_id` is where a cursor began
+-- that had nothing to inherit. `cursors.kept_end` is the last id at the time when an heir with
+-- `from: 'end'` first had to wait.
 --
--- The heir asks `was_finished` for each event of a backlog. So each row of `inherited` lists only a few open events, and an
--- index finds the rows whose range has an id.
+-- The heir asks `was_finished` for each event of a backlog. So each row of `inherited` lists only a
+-- few open events, and an index finds the rows whose range has an id. A row stands for the events
+-- after `after_id` and up to `through_id` that are not in `open_ids`, and whose topic belongs to
+-- each name in `within` and to none in `outside`.
+--
+-- `updated_at` is 0 until a cursor has a position. cursor-topics.sql explains the names for topics.
 
--- The expression of that index, so a change of this function needs a step that builds the index again. GiST cannot index the
--- cursor's number by itself, so each cursor has its own stretch of numbers.
+-- The expression of that index, so a change of this function needs a step that builds the index
+-- again. GiST cannot index the cursor's number by itself, so each cursor has its own stretch of
+-- numbers. 1e19 is above each id.
 create function goethe.id_range(of_cursor bigint, first_id bigint, last_id bigint) returns numrange
 language sql immutable as $$
   select numrange(of_cursor * 1e19 + least(first_id, last_id), of_cursor * 1e19 + last_id, '[]')
 $$;
 
+-- Whether a source of the cursor has finished an event.
 create function goethe.was_finished(by_cursor bigint, topic text, id bigint) returns boolean
 language plpgsql stable as $$
 begin
   if by_cursor is null then return false; end if;
-  return exists (select from goethe.inherited i
-    where goethe.id_range(i.cursor, i.after_id, i.through_id) && goethe.id_range(by_cursor, id, id) and id > i.after_id
-    and not exists (select from unnest(i.within) topics where not goethe.reads(topics, topic))
-    and not exists (select from unnest(i.outside) topics where goethe.reads(topics, topic))
-    and id <> all (i.open_ids));
+  return exists (
+    select
+    from goethe.inherited i
+    where goethe.id_range(i.cursor, i.after_id, i.through_id) && goethe.id_range(by_cursor, id, id)
+      and id > i.after_id
+      and not exists (select from unnest(i.within) topics where not goethe.reads(topics, topic))
+      and not exists (select from unnest(i.outside) topics where goethe.reads(topics, topic))
+      and id <> all (i.open_ids));
 end $$;
 
 -- Deletes the rows that a cursor has passed.
 create function goethe.forget_inherited(c goethe.cursors) returns void language plpgsql as $$
 begin
   delete from goethe.inherited
-    where goethe.id_range(cursor, after_id, through_id) && goethe.id_range(c.number, 0, c.read_id) and through_id <= c.read_id;
+  where goethe.id_range(cursor, after_id, through_id) && goethe.id_range(c.number, 0, c.read_id)
+    and through_id <= c.read_id;
 end $$;
 
 -- Splits the rows with many open events into rows that are too short for PostgreSQL to compress.
@@ -38,56 +50,92 @@ create function goethe.split_inherited(of_cursor bigint) returns void language p
 declare
   ids_max constant int := 200;
 begin
-  with long as (delete from goethe.inherited where cursor = of_cursor and cardinality(open_ids) > ids_max returning *)
+  with long as (
+    delete from goethe.inherited
+    where cursor = of_cursor and cardinality(open_ids) > ids_max
+    returning *)
   insert into goethe.inherited (cursor, within, outside, after_id, through_id, open_ids)
-    select of_cursor, long.within, long.outside, parts.* from long, lateral (
-      select coalesce(lag(max(id)) over by_part, long.after_id),
-        case when lead(part) over by_part is null then long.through_id else max(id) end, array_agg(id)
-      from (select id, (row_number() over (order by id) - 1) / ids_max as part from unnest(long.open_ids) id) numbered
-      group by part window by_part as (order by part)) parts;
+  select of_cursor, long.within, long.outside, parts.*
+  from long,
+    lateral (
+      -- Each part begins behind the one before it, and the last one ends where the row did.
+      select
+        coalesce(lag(max(id)) over by_part, long.after_id),
+        case when lead(part) over by_part is null then long.through_id else max(id) end,
+        array_agg(id)
+      from (
+        select id, (row_number() over (order by id) - 1) / ids_max as part
+        from unnest(long.open_ids) id) numbered
+      group by part
+      window by_part as (order by part)) parts;
 end $$;
 
 -- Whether the first name has all topics of the second one.
 create function goethe.covers(topics text, others text) returns boolean language sql immutable as $$
-  select coalesce((select bool_and(goethe.reads(topics, topic)) from unnest(goethe.list_in(others)) topic),
+  -- `list_in` is null for a prefix, which follows '*:'. Only a prefix can cover another one.
+  select coalesce(
+    (select bool_and(goethe.reads(topics, topic))
+     from unnest(goethe.list_in(others)) topic),
     goethe.list_in(topics) is null and starts_with(substr(others, 3), substr(topics, 3)))
 $$;
 
-create function goethe.share_topics(topics text, others text) returns boolean language sql immutable as $$
-  select goethe.covers(topics, others) or goethe.covers(others, topics)
-    or exists (select from unnest(goethe.list_in(others)) topic where goethe.reads(topics, topic))
-    or exists (select from unnest(goethe.list_in(topics)) topic where goethe.reads(others, topic))
+-- Whether two names have a topic in common.
+create function goethe.share_topics(topics text, others text) returns boolean
+language sql immutable as $$
+  select goethe.covers(topics, others)
+    or goethe.covers(others, topics)
+    or exists (
+      select
+      from unnest(goethe.list_in(others)) topic
+      where goethe.reads(topics, topic))
+    or exists (
+      select
+      from unnest(goethe.list_in(topics)) topic
+      where goethe.reads(others, topic))
 $$;
 
 -- The other cursors of a consumer's name that have a position and share a topic with these topics.
 create function goethe.namesakes(of_topics text, of_consumer text) returns setof goethe.cursors
 language plpgsql stable as $$
 begin
-  -- One name may have a cursor for each of very many topics, and only one of those can share a single topic.
-  return query select * from goethe.cursors c
+  -- One name may have a cursor for each of very many topics, and only one of those can share a
+  -- single topic. So for a single topic, this searches only the names for several, which sort from
+  -- '*' to before '*;'.
+  return query
+    select *
+    from goethe.cursors c
     where c.consumer = of_consumer
       and c.topics >= case when goethe.is_several(of_topics) then '' else '*' end
       and c.topics < case when goethe.is_several(of_topics) then goethe.prefix_end('') else '*;' end
-      and c.topics <> of_topics and c.updated_at > 0 and goethe.share_topics(of_topics, c.topics);
+      and c.topics <> of_topics
+      and c.updated_at > 0
+      and goethe.share_topics(of_topics, c.topics);
 end $$;
 
+-- Whether the heir has the present progress of the source.
 create function goethe.has_inherited(heir goethe.cursors, source goethe.cursors) returns boolean
 language sql immutable as $$
   select coalesce((heir.sources->>source.topics)::bigint = source.last_use, false)
 $$;
 
--- The cursors from which the consumer of a request has yet to inherit. { inheritsIfNew } is { inherits } for one without a
--- position. Otherwise a consumer only takes its progress back from its own heirs, as after a rollback.
+-- The cursors from which the consumer of a request has yet to inherit. { inheritsIfNew } is
+-- { inherits } for one without a position. Otherwise a consumer only takes its progress back from
+-- its own heirs, as after a rollback.
 create function goethe.sources_of(request jsonb) returns bigint[] language plpgsql stable as $$
 declare
   c goethe.cursors := goethe.cursor_of(request);
   inherits boolean := jsonb_exists(request, 'inherits')
     or (jsonb_exists(request, 'inheritsIfNew') and coalesce(c.updated_at, 0) = 0);
 begin
-  return array(select other.number from goethe.namesakes(request->>'topics', request->>'consumer') other
-    where not goethe.has_inherited(c, other) and (inherits or case
-      when c.updated_at > 0 then goethe.has_inherited(other, c)
-      else jsonb_exists(other.sources, request->>'topics') end));
+  return array(
+    select other.number
+    from goethe.namesakes(request->>'topics', request->>'consumer') other
+    where not goethe.has_inherited(c, other)
+      and (inherits
+        or case
+          when c.updated_at > 0 then goethe.has_inherited(other, c)
+          else jsonb_exists(other.sources, request->>'topics')
+        end));
 end $$;
 
 create function goethe.have_workers(numbers bigint[]) returns boolean language plpgsql stable as $$
@@ -96,40 +144,64 @@ begin
 end $$;
 
 -- Whether a row only has `kept_end`, and is no cursor yet.
-create function goethe.waits_to_inherit(c goethe.cursors) returns boolean language sql immutable as $$
+create function goethe.waits_to_inherit(c goethe.cursors) returns boolean
+language sql immutable as $$
   select c.updated_at = 0 and c.kept_end is not null
 $$;
 
--- The added topics of an heir get events while it waits, and its process may restart meanwhile.
+-- Notes where { from } is now. The added topics of an heir get events while it waits, and its
+-- process may restart meanwhile.
 create function goethe.keep_end(request jsonb) returns void language plpgsql as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, true);
 begin
-  update goethe.cursors set kept_end = least((request->'from'->>'id')::bigint - 1, goethe.last_mark())
-    where number = c.number and updated_at = 0 and kept_end is null;
+  update goethe.cursors
+  set kept_end = least((request->'from'->>'id')::bigint - 1, goethe.last_mark())
+  where number = c.number and updated_at = 0 and kept_end is null;
 end $$;
 
--- Whether an heir with this query may pass over events that the sources with these numbers have wanted.
-create function goethe.narrows_sources(heir_query jsonb, numbers bigint[]) returns boolean language plpgsql stable as $$
+-- Whether an heir with this query may pass over events that the sources with these numbers have
+-- wanted.
+create function goethe.narrows_sources(heir_query jsonb, numbers bigint[]) returns boolean
+language plpgsql stable as $$
 begin
-  return heir_query is not null and exists (select from goethe.cursors source where source.number = any (numbers)
-    and (goethe.is_narrower(heir_query, source.query) or exists (
-      select from goethe.deliveries d where d.cursor = source.number and not d.is_replay
-        and exists (select from goethe.stored_events e where e.id = d.id and not goethe.matches(heir_query, e) offset 0))));
+  return heir_query is not null
+    and exists (
+      select
+      from goethe.cursors source
+      where source.number = any (numbers)
+        and (goethe.is_narrower(heir_query, source.query)
+          or exists (
+            select
+            from goethe.deliveries d
+            where d.cursor = source.number
+              and not d.is_replay
+              and exists (
+                select
+                from goethe.stored_events e
+                where e.id = d.id and not goethe.matches(heir_query, e)
+                offset 0))));
 end $$;
 
--- Whether a cursor has begun behind an event that one of the sources with these numbers has not finished.
+-- Whether a cursor has begun behind an event that one of the sources with these numbers has not
+-- finished.
 create function goethe.has_skipped_backlog(c goethe.cursors, numbers bigint[]) returns boolean
 language plpgsql stable as $$
 begin
-  return exists (select from goethe.cursors source,
-    goethe.find(goethe.search_in(source.topics, null), (goethe.position_of(source)).id, c.start_id, 1)
+  return exists (
+    select
+    from goethe.cursors source,
+      goethe.find(
+        goethe.search_in(source.topics, null), (goethe.position_of(source)).id, c.start_id, 1)
     where source.number = any (numbers)
-      and not jsonb_exists(source.sources, c.topics) and not jsonb_exists(c.sources, source.topics));
+      and not jsonb_exists(source.sources, c.topics)
+      and not jsonb_exists(c.sources, source.topics));
 end $$;
 
--- A new heir stands at its `from`. The caller has the lock of all cursors, and locks the log afterwards.
-create function goethe.inherit(inout c goethe.cursors, numbers bigint[], is_new boolean) language plpgsql as $$
+-- Gives a cursor the progress of the sources with these numbers. A new heir stands at its `from`.
+-- The caller has the lock of all cursors, and locks the log afterwards.
+create function goethe.inherit(inout c goethe.cursors, numbers bigint[], is_new boolean)
+language plpgsql as $$
 declare
   source goethe.cursors;
   e goethe.stored_events;
@@ -138,27 +210,47 @@ declare
   finished bigint[];
 begin
   if is_new then
-    select min((goethe.position_of(s)).id) into first_id from goethe.cursors s where s.number = any (numbers);
+    select min((goethe.position_of(s)).id)
+    into first_id
+    from goethe.cursors s
+    where s.number = any (numbers);
     -- Only the added topics start at `from`.
     insert into goethe.inherited (cursor, within, outside, through_id)
-      select c.number, '{}', array_agg(s.topics), c.read_id from goethe.cursors s where s.number = any (numbers);
-    perform from goethe.cursors s where s.number = any (numbers) and goethe.covers(s.topics, c.topics);
+    select c.number, '{}', array_agg(s.topics), c.read_id
+    from goethe.cursors s
+    where s.number = any (numbers);
+    -- If one source has all topics of the heir, none was added, and `from` does not count.
+    perform
+    from goethe.cursors s
+    where s.number = any (numbers) and goethe.covers(s.topics, c.topics);
     if not found then first_id := least(first_id, c.read_id); end if;
     c.read_id := 0;
     c.read_sequence := 0;
     c.start_id := 0;
     c := goethe.read_through(c, first_id);
   end if;
-  for source in select * from goethe.cursors where number = any (numbers) loop
+  for source in
+    select *
+    from goethe.cursors
+    where number = any (numbers)
+  loop
+    -- The heir skips what the source has finished itself, and what that has inherited.
     insert into goethe.inherited (cursor, within, through_id, open_ids)
-      values (c.number, array[source.topics], source.read_id,
-        array(select id from goethe.deliveries where cursor = source.number and not is_replay));
+    values (c.number, array[source.topics], source.read_id, array(
+      select id from goethe.deliveries where cursor = source.number and not is_replay));
     insert into goethe.inherited (cursor, within, outside, after_id, through_id, open_ids)
-      select c.number, i.within || source.topics, i.outside, i.after_id, i.through_id, i.open_ids
-      from goethe.inherited i where i.cursor = source.number;
+    select c.number, i.within || source.topics, i.outside, i.after_id, i.through_id, i.open_ids
+    from goethe.inherited i
+    where i.cursor = source.number;
+    -- The replayed dead letters of the heir's topics move to the heir.
     moved := '{}';
-    for e in select x.* from goethe.deliveries d, lateral (select * from goethe.stored_events where id = d.id offset 0) x
-      where d.cursor = source.number and d.is_replay and goethe.reads(c.topics, x.origin_topics[1])
+    for e in
+      select replayed.*
+      from goethe.deliveries d,
+        lateral (select * from goethe.stored_events where id = d.id offset 0) replayed
+      where d.cursor = source.number
+        and d.is_replay
+        and goethe.reads(c.topics, replayed.origin_topics[1])
     loop
       moved := moved || e.id;
       perform goethe.add_delivery(c, e, true);
@@ -168,7 +260,9 @@ begin
     c.bounded_hold := (c.bounded_hold or source.bounded_hold) and not c.hold;
     c.is_paused := c.is_paused or source.is_paused;
     c.sources := c.sources || jsonb_build_object(source.topics, source.last_use);
-    if goethe.covers(c.topics, source.topics) then perform goethe.drop_cursor(source);
+    -- A source stays only if it has topics that the heir lacks.
+    if goethe.covers(c.topics, source.topics) then
+      perform goethe.drop_cursor(source);
     else
       -- A worker that was only silent must not go on beside the heir.
       if source.team is not null then source.team := nextval('goethe.numbers'); end if;
@@ -176,7 +270,10 @@ begin
     end if;
   end loop;
   perform goethe.split_inherited(c.number);
-  finished := array(select id from goethe.deliveries d
+  -- After a rollback, the cursor may have open jobs that its own heir has finished meanwhile.
+  finished := array(
+    select id
+    from goethe.deliveries d
     where d.cursor = c.number and not d.is_replay and goethe.was_finished(c.number, d.topic, d.id));
   if finished <> '{}' then c := goethe.end_leases(c); end if;
   perform goethe.drop_deliveries(c, finished);

@@ -1,33 +1,48 @@
--- The counts in a list of cursors. Consoles and metrics ask for that list every few seconds, so each count has a bound,
--- and says when it has reached it.
+-- The counts in a list of cursors. Consoles and metrics ask for that list every few seconds, so
+-- each count has a bound, and says when it has reached it.
+--
+-- A range has the ids above `after`, up to and including `through`. `of_topics` is the name that a
+-- cursor has for its topics; see cursor-topics.sql.
 
--- How many events these topics have between two ids. Sequences have no gaps, so this need not read the events.
+-- How many events these topics have between two ids. Sequences have no gaps, so this need not read
+-- the events.
 create function goethe.count_in_topics(topics text[], after bigint, through bigint) returns bigint
 language plpgsql stable as $$
 begin
-  return (select coalesce(sum((goethe.topic_end(topic, through)).sequence - (goethe.topic_end(topic, after)).sequence), 0)
+  return (
+    select coalesce(
+      sum((goethe.topic_end(topic, through)).sequence - (goethe.topic_end(topic, after)).sequence),
+      0)
     from unnest(topics) topic);
 end $$;
 
--- How many events the topics have between two ids. A prefix may have far more topics than the range has events, or far
--- fewer. The count is partial if it has more than 1,000 topics, and the range more than 100,000 events.
+-- How many events the topics have between two ids. A prefix may have far more topics than the range
+-- has events, or far fewer. The count is partial if it has more than 1,000 topics, and the range
+-- more than 100,000 events.
 create function goethe.count_within_bounds(
-  of_topics text, after bigint, through bigint, out count bigint, out is_partial boolean)
-language plpgsql stable as $$
+  of_topics text, after bigint, through bigint,
+  out count bigint, out is_partial boolean
+) language plpgsql stable as $$
 declare
   topics text[] := goethe.list_in(of_topics);
+  -- A prefix follows '*:'.
   prefix text := substr(of_topics, 3);
   bound int;
 begin
   count := 0;
   is_partial := false;
   if after >= through then return; end if;
+  -- For a prefix, this tries a short scan, then a look into each topic, and then a long scan.
   foreach bound in array array[10000, 100000] loop
     exit when topics is not null;
     select count(*) filter (where starts_with(topic, prefix) and number <= bound), count(*) > bound
-      into count, is_partial
-      from (select topic, row_number() over (order by id) as number from goethe.stored_events
-        where id > after and id <= through order by id limit bound + 1) events;
+    into count, is_partial
+    from (
+      select topic, row_number() over (order by id) as number
+      from goethe.stored_events
+      where id > after and id <= through
+      order by id
+      limit bound + 1) events;
     if not is_partial or bound = 100000 then return; end if;
     topics := goethe.topics_with(prefix, 1001);
     if cardinality(topics) > 1000 then topics := null; end if;
@@ -46,110 +61,198 @@ begin
   return goethe.count_in_topics(goethe.topics_with(substr(of_topics, 3), null), after, through);
 end $$;
 
--- Counts up to 100,000 deliveries of a cursor by their states, and fetches none of their events. Trims and deletions
--- remove the start of a topic, so its row tells which events are gone. That is looked up for the 1,000 topics with the
--- oldest deliveries. A redacted event is a removed job, and does not wait; the index `redacted_events` has those.
+-- Counts up to 100,000 deliveries of a cursor by their states, and fetches none of their events.
+-- Trims and deletions remove the start of a topic, so its row tells which events are gone. That is
+-- looked up for the 1,000 topics with the oldest deliveries. A redacted event is a removed job, and
+-- does not wait; the index `redacted_events` has those.
 --
--- A bitmap scan visits each page once, however retries have scattered the rows. Call no function with a query here, because
--- the session would keep its plan without index scans.
-create function goethe.count_deliveries(of_cursor bigint, now bigint,
-  out total bigint, out own bigint, out begun bigint, out delayed bigint, out postponed bigint, out waiting bigint,
-  out oldest_id bigint, out is_partial boolean)
-language plpgsql stable set enable_indexscan = off with fixed plans as $$
+--   own         those that are no replays
+--   begun       those that have an attempt or a delay
+--   delayed     those that wait for a retry; the `postponed` ones among them have no attempt
+--   waiting     those that are neither delayed nor running; `oldest_id` is the first of them
+--
+-- A bitmap scan visits each page once, however retries have scattered the rows. Call no function
+-- with a query here, because the session would keep its plan without index scans.
+create function goethe.count_deliveries(
+  of_cursor bigint, now bigint,
+  out total bigint, out own bigint, out begun bigint, out delayed bigint, out postponed bigint,
+  out waiting bigint, out oldest_id bigint, out is_partial boolean
+) language plpgsql stable set enable_indexscan = off with fixed plans as $$
 begin
   with listed as materialized (
-    select id, topic, is_replay,
+    select
+      id,
+      topic,
+      is_replay,
       -- A postponed event may have no attempt.
-      attempts > 0 as has_attempt, lease is null and due_at is not null as is_delayed,
+      attempts > 0 as has_attempt,
+      lease is null and due_at is not null as is_delayed,
       lease is not null and due_at > now and started_at is not null as is_running
-    from goethe.deliveries where cursor = of_cursor limit 100001),
+    from goethe.deliveries
+    where cursor = of_cursor
+    limit 100001),
+  -- An object whose keys are the ids of up to 10,000 redacted events.
   redacted as materialized (
-    select coalesce(jsonb_object_agg(id, true), '{}') as ids from (select id from goethe.stored_events
+    select coalesce(jsonb_object_agg(id, true), '{}') as ids
+    from (
+      select id
+      from goethe.stored_events
       where goethe.marks_redaction(metadata)
-        and id between (select min(id) from listed) and (select max(id) from listed) limit 10000) events),
+        and id between (select min(id) from listed) and (select max(id) from listed)
+      limit 10000) events),
+  -- An object with the last id that each topic has lost. A deleted topic has lost them all.
   removed as materialized (
     select jsonb_object_agg(topic, coalesce(
-      (select greatest(t.trimmed_id, t.first_id - 1) from goethe.topics t where t.topic = oldest.topic), last_id)) as ids
-    from (select topic, max(id) as last_id from listed group by topic order by min(id) limit 1000) oldest)
-  select count(*), count(*) filter (where not is_replay), count(*) filter (where has_attempt or is_delayed),
-      count(*) filter (where is_delayed), count(*) filter (where is_delayed and not has_attempt),
-      count(*) filter (where waits),
-      min(id) filter (where waits), (select count(*) > 100000 from listed)
-    into total, own, begun, delayed, postponed, waiting, oldest_id, is_partial
-    from listed,
-      lateral (select not (is_delayed or is_running or jsonb_exists((select ids from redacted), id::text)) as waits) state
-    where id > coalesce(((select ids from removed)->>topic)::bigint, 0);
+      (select greatest(t.trimmed_id, t.first_id - 1)
+       from goethe.topics t
+       where t.topic = oldest.topic),
+      last_id)) as ids
+    from (
+      select topic, max(id) as last_id
+      from listed
+      group by topic
+      order by min(id)
+      limit 1000) oldest)
+  select
+    count(*),
+    count(*) filter (where not is_replay),
+    count(*) filter (where has_attempt or is_delayed),
+    count(*) filter (where is_delayed),
+    count(*) filter (where is_delayed and not has_attempt),
+    count(*) filter (where waits),
+    min(id) filter (where waits),
+    (select count(*) > 100000 from listed)
+  into total, own, begun, delayed, postponed, waiting, oldest_id, is_partial
+  from listed,
+    lateral (
+      select not (
+        is_delayed
+          or is_running
+          or jsonb_exists((select ids from redacted), id::text)) as waits) state
+  where id > coalesce(((select ids from removed)->>topic)::bigint, 0);
 end $$;
 
 -- Whether these ranges of an index have fewer than `bound` entries together.
-create function goethe.is_short(path text, keys text[], after bigint, through bigint, bound int) returns boolean
-language plpgsql stable as $$
+create function goethe.is_short(path text, keys text[], after bigint, through bigint, bound int)
+returns boolean language plpgsql stable as $$
 declare
   key text;
 begin
   foreach key in array keys loop
     case path
     when 'tag' then
-      bound := bound - (select count(*) from (select from goethe.tags t
-        where t.tag = key and t.id > after and t.id <= through order by t.id limit bound) entries);
+      bound := bound - (
+        select count(*)
+        from (
+          select
+          from goethe.tags t
+          where t.tag = key and t.id > after and t.id <= through
+          order by t.id
+          limit bound) entries);
     when 'topic' then
-      bound := bound - (select count(*) from (select from goethe.stored_events e
-        where e.topic = any (array[key]) and e.id > after and e.id <= through
-        order by e.topic, e.id limit bound) entries);
+      bound := bound - (
+        select count(*)
+        from (
+          select
+          from goethe.stored_events e
+          where e.topic = any (array[key]) and e.id > after and e.id <= through
+          order by e.topic, e.id
+          limit bound) entries);
     when 'type' then
-      bound := bound - (select count(*) from (select from goethe.stored_events e
-        where e.type = any (array[key]) and e.id > after and e.id <= through and e.type is not null
-        order by e.type, e.id limit bound) entries);
+      bound := bound - (
+        select count(*)
+        from (
+          select
+          from goethe.stored_events e
+          where e.type = any (array[key])
+            and e.id > after
+            and e.id <= through
+            and e.type is not null
+          order by e.type, e.id
+          limit bound) entries);
     end case;
     if bound = 0 then return false; end if;
   end loop;
   return true;
 end $$;
 
--- Guesses which index has the fewest entries for one item of a query, and gives the keys of its ranges.
-create function goethe.shortest_path(s goethe.search, after bigint, through bigint, out path text, out keys text[])
-language plpgsql stable as $$
+-- Guesses which index has the fewest entries for one item of a query, and gives the keys of its
+-- ranges.
+create function goethe.shortest_path(
+  s goethe.search, after bigint, through bigint,
+  out path text, out keys text[]
+) language plpgsql stable as $$
 declare
   topics text[] := s.topics;
   bound int;
   tag text;
 begin
   if s.tags is not null and cardinality(s.tags) = 1 and s.types is null and s.prefix = '' then
-    path := 'tag'; keys := s.tags; return;
+    -- One tag in the whole log leaves no choice.
+    path := 'tag';
+    keys := s.tags;
+    return;
   end if;
+  -- The first index that is short wins, so a very short one comes before a fairly short one.
   foreach bound in array array[64, 4096] loop
     foreach tag in array coalesce(s.tags, '{}') loop
-      if goethe.is_short('tag', array[tag], after, through, bound) then path := 'tag'; keys := array[tag]; return; end if;
+      if goethe.is_short('tag', array[tag], after, through, bound) then
+        path := 'tag';
+        keys := array[tag];
+        return;
+      end if;
     end loop;
     if topics is null and s.prefix <> '' then
-      -- A prefix with few topics is as good as their list. With more, a search must walk another index.
-      topics := array(select t.topic from goethe.topics t
-        where t.topic >= s.prefix and t.topic < goethe.prefix_end(s.prefix) order by t.topic limit 101);
+      -- A prefix with few topics is as good as their list. With more, a search must walk another
+      -- index.
+      topics := array(
+        select t.topic
+        from goethe.topics t
+        where t.topic >= s.prefix and t.topic < goethe.prefix_end(s.prefix)
+        order by t.topic
+        limit 101);
       if cardinality(topics) > 100 then topics := null; end if;
     end if;
+    -- Only one index is left.
     exit when s.tags is null and (s.types is null or topics is null);
     if topics is not null and goethe.is_short('topic', topics, after, through, bound) then
-      path := 'topic'; keys := topics; return;
+      path := 'topic';
+      keys := topics;
+      return;
     end if;
     if s.types is not null and goethe.is_short('type', s.types, after, through, bound) then
-      path := 'type'; keys := s.types; return;
+      path := 'type';
+      keys := s.types;
+      return;
     end if;
   end loop;
-  if s.tags is not null then path := 'tag'; keys := s.tags[1:1];
-  elsif s.types is not null then path := 'type'; keys := s.types;
-  elsif topics is not null then path := 'topic'; keys := topics;
-  else path := 'log'; keys := '{""}';
+  -- No index is short, and a tag is most likely to be rare.
+  if s.tags is not null then
+    path := 'tag';
+    keys := s.tags[1:1];
+  elsif s.types is not null then
+    path := 'type';
+    keys := s.types;
+  elsif topics is not null then
+    path := 'topic';
+    keys := topics;
+  else
+    path := 'log';
+    keys := '{""}';
   end if;
 end $$;
 
--- The id up to which some index has at most about 10,000 entries for each item of a query. That bounds the work of `find`.
-create function goethe.reach_of(search jsonb, after bigint, inout through bigint) language plpgsql stable as $$
+-- The id up to which some index has at most about 10,000 entries for each item of a query. That
+-- bounds the work of `find`.
+create function goethe.reach_of(search jsonb, after bigint, inout through bigint)
+language plpgsql stable as $$
 declare
   s goethe.search := jsonb_populate_record(null::goethe.search, search);
   items jsonb := s.items;
   chosen record;
   key text;
   entries int;
+  -- The id of the first entry that exceeds the share of a range.
   beyond bigint;
 begin
   s.items := null;
@@ -161,34 +264,55 @@ begin
     foreach key in array chosen.keys loop
       case chosen.path
       when 'tag' then
-        select t.id into beyond from goethe.tags t
-          where t.tag = key and t.id > after and t.id <= through order by t.id offset entries limit 1;
+        select t.id
+        into beyond
+        from goethe.tags t
+        where t.tag = key and t.id > after and t.id <= through
+        order by t.id
+        offset entries
+        limit 1;
       when 'topic' then
-        select e.id into beyond from goethe.stored_events e
-          where e.topic = any (array[key]) and e.id > after and e.id <= through
-          order by e.topic, e.id offset entries limit 1;
+        select e.id
+        into beyond
+        from goethe.stored_events e
+        where e.topic = any (array[key]) and e.id > after and e.id <= through
+        order by e.topic, e.id
+        offset entries
+        limit 1;
       when 'type' then
-        select e.id into beyond from goethe.stored_events e
-          where e.type = any (array[key]) and e.id > after and e.id <= through and e.type is not null
-          order by e.type, e.id offset entries limit 1;
+        select e.id
+        into beyond
+        from goethe.stored_events e
+        where e.type = any (array[key]) and e.id > after and e.id <= through and e.type is not null
+        order by e.type, e.id
+        offset entries
+        limit 1;
       when 'log' then
-        select e.id into beyond from goethe.stored_events e
-          where e.id > after and e.id <= through order by e.id offset entries limit 1;
+        select e.id
+        into beyond
+        from goethe.stored_events e
+        where e.id > after and e.id <= through
+        order by e.id
+        offset entries
+        limit 1;
       end case;
       through := coalesce(beyond - 1, through);
     end loop;
   end loop;
 end $$;
 
--- As in a directory, a plain cursor has a query only if it holds events.
+-- As in a directory, a plain cursor has a query only if it holds events. A consumer's cursor has a
+-- `team`.
 create function goethe.query_of_cursor(c goethe.cursors) returns jsonb language sql immutable as $$
   select case when c.team is not null or c.hold or c.bounded_hold then c.query end
 $$;
 
--- Counts the events that a cursor has not read and will get. `unread` is their number without regard to a query.
-create function goethe.count_unread(c goethe.cursors, unread bigint, mark bigint,
-  out count bigint, out oldest_id bigint, out is_partial boolean)
-language plpgsql stable as $$
+-- Counts the events that a cursor has not read and will get. `unread` is their number without
+-- regard to a query. If it must search, it stops at 1,000.
+create function goethe.count_unread(
+  c goethe.cursors, unread bigint, mark bigint,
+  out count bigint, out oldest_id bigint, out is_partial boolean
+) language plpgsql stable as $$
 declare
   query jsonb := goethe.query_of_cursor(c);
   search jsonb := goethe.search_in(c.topics, query);
@@ -196,18 +320,36 @@ declare
   through bigint;
   redacted int;
 begin
-  if c.read_id >= mark or (query is null and not has_inherited and not goethe.is_several(c.topics)) then
-    redacted := (select count(*) from (select topic from goethe.redacted_between(c.read_id, mark) order by id limit 10000) e
+  if c.read_id >= mark or (query is null and not has_inherited and not goethe.is_several(c.topics))
+  then
+    -- A single topic without a query needs no search, because only its redacted events do not wait.
+    redacted := (
+      select count(*)
+      from (
+        select topic
+        from goethe.redacted_between(c.read_id, mark)
+        order by id
+        limit 10000) e
       where e.topic = c.topics);
     count := greatest(unread - redacted, 0);
-    oldest_id := (select min(id) from goethe.find(search, c.read_id, mark, redacted + 1) e where not goethe.is_redacted(e));
+    oldest_id := (
+      select min(id)
+      from goethe.find(search, c.read_id, mark, redacted + 1) e
+      where not goethe.is_redacted(e));
     is_partial := false;
     return;
   end if;
   through := goethe.reach_of(search, c.read_id, mark);
-  select count(*) filter (where waits and number <= 1000), min(id) filter (where waits), count(*) > 1000 or through < mark
-    into count, oldest_id, is_partial
-    from (select id, row_number() over () as number,
-        not goethe.is_redacted(e) and not (has_inherited and goethe.was_finished(c.number, topic, id)) as waits
-      from goethe.find(search, c.read_id, through, 1001) e) events;
+  select
+    count(*) filter (where waits and number <= 1000),
+    min(id) filter (where waits),
+    count(*) > 1000 or through < mark
+  into count, oldest_id, is_partial
+  from (
+    select
+      id,
+      row_number() over () as number,
+      not goethe.is_redacted(e)
+        and not (has_inherited and goethe.was_finished(c.number, topic, id)) as waits
+    from goethe.find(search, c.read_id, through, 1001) e) events;
 end $$;

@@ -1,17 +1,20 @@
 -- Tells which events a cursor reads.
 --
--- A cursor stores its topics as one name: 'orders' for one topic, '*' for all, '*:order-' for a prefix, and '*::a:b' for
--- a list. No topic has a colon in its name. Its query is a list of items { types, tags }, of which an event must match one.
+-- A cursor stores its topics as one name: 'orders' for one topic, '*' for all, '*:order-' for a
+-- prefix, and '*::a:b' for a list. No topic has a colon in its name. Its query is a list of items
+-- { types, tags }, of which an event must match one.
 
+-- Whether a name stands for a list, a prefix or all topics.
 create function goethe.is_several(topics text) returns boolean language sql immutable as $$
   select topics = '*' or starts_with(topics, '*:')
 $$;
 
--- The topics that a name lists; null for a prefix.
+-- The topics that a name lists; null for a prefix. '*' counts as the empty prefix.
 create function goethe.list_in(topics text) returns text[] language sql immutable as $$
   select case
     when starts_with(topics, '*::') then string_to_array(substr(topics, 4), ':')
-    when not goethe.is_several(topics) then array[topics] end
+    when not goethe.is_several(topics) then array[topics]
+  end
 $$;
 
 -- Whether a cursor with these topics reads a topic.
@@ -20,8 +23,11 @@ create function goethe.reads(topics text, topic text) returns boolean language s
 $$;
 
 -- Whether a cursor with these topics skips the dead letters of a topic; see `skips_letters_of`.
-create function goethe.skips_letters(topics text, topic text) returns boolean language sql immutable as $$
-  select goethe.list_in(topics) is null and goethe.reads(topics, topic) and goethe.skips_letters_of(substr(topics, 3), topic)
+create function goethe.skips_letters(topics text, topic text) returns boolean
+language sql immutable as $$
+  select goethe.list_in(topics) is null
+    and goethe.reads(topics, topic)
+    and goethe.skips_letters_of(substr(topics, 3), topic)
 $$;
 
 -- The search for the events that a consumer of these topics gets with this query.
@@ -34,9 +40,13 @@ create function goethe.search_in(topics text, query jsonb) returns jsonb languag
 $$;
 
 -- A null query matches all events.
-create function goethe.matches(query jsonb, e goethe.stored_events) returns boolean language plpgsql immutable as $$
+create function goethe.matches(query jsonb, e goethe.stored_events) returns boolean
+language plpgsql immutable as $$
 begin
   if query is null then return true; end if;
-  return exists (select from jsonb_to_recordset(query) as item (types text[], tags text[])
-    where (item.types is null or e.type = any (item.types)) and (item.tags is null or e.tags @> item.tags));
+  return exists (
+    select
+    from jsonb_to_recordset(query) as item (types text[], tags text[])
+    where (item.types is null or e.type = any (item.types))
+      and (item.tags is null or e.tags @> item.tags));
 end $$;

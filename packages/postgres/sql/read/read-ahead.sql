@@ -1,26 +1,35 @@
 -- Lets many searches of a prefix share one look into its topics.
 --
--- If the events of a prefix are rare in the log, `find` must either pass over the others or look into each topic. A reader
--- or a consumer searches again and again, and would pay that each time. So it asks once for the ids of many events, keeps
--- them, and gives the next ones to each search. No event ever appears below the mark, so such a list lacks none. Its events
--- may be trimmed or redacted meanwhile, so `find` checks them again.
+-- If the events of a prefix are rare in the log, `find` must either pass over the others or look
+-- into each topic. A reader or a consumer searches again and again, and would pay that each time.
+-- So it asks once for the ids of many events, keeps them, and gives the next ones to each search.
+-- No event ever appears below the mark, so such a list lacks none. Its events may be trimmed or
+-- redacted meanwhile, so `find` checks them again.
+--
+-- A search with such ids must find what it finds without them. src/read/search.int.test.ts compares
+-- readers and consumers of a prefix with a plain filter.
 
 -- How far all items get with `bound` entries of their best indexes; null if they get to the end.
-create function goethe.common_reach(items goethe.search[], after bigint, through bigint, bound int, backwards boolean)
-returns bigint language plpgsql stable as $$
+create function goethe.common_reach(
+  items goethe.search[], after bigint, through bigint, bound int, backwards boolean
+) returns bigint language plpgsql stable as $$
 begin
-  return (select case when backwards then max(best.reach) else min(best.reach) end
+  return (
+    select case when backwards then max(best.reach) else min(best.reach) end
     from unnest(items) s, goethe.farthest_path(s, after, through, bound, backwards) best);
 end $$;
 
--- The ids of all events of the prefix, up to and including `reach`. They are null if searches are cheap up to there.
-create function goethe.look_ahead(search jsonb, after bigint, through bigint, backwards boolean,
-  out ids bigint[], out reach bigint)
-language plpgsql stable as $$
+-- The ids of all events of the prefix, up to and including `reach`. They are null if searches are
+-- cheap up to there.
+create function goethe.look_ahead(
+  search jsonb, after bigint, through bigint, backwards boolean,
+  out ids bigint[], out reach bigint
+) language plpgsql stable as $$
 declare
   ids_max constant int := 65536;
   -- Among the first entries, so many events are dense enough to pass over the others.
   dense_count constant int := 256;
+  -- The entries that each other index gets. It grows until it is worth a look into each topic.
   bound int := 4096;
   end_id bigint := case when backwards then after + 1 else through end;
   items goethe.search[] := goethe.items_of(search - 'prefix');
@@ -29,9 +38,17 @@ declare
   rival_reach bigint;
 begin
   reach := goethe.common_reach(items, after, through, bound, backwards);
-  if reach is not null and dense_count = (select count(*) from goethe.find(search,
-    case when backwards then reach - 1 else after end, case when backwards then through else reach end,
-    dense_count, backwards)) then
+  if reach is not null
+    and dense_count = (
+      select count(*)
+      from goethe.find(
+        search,
+        case when backwards then reach - 1 else after end,
+        case when backwards then through else reach end,
+        dense_count,
+        backwards))
+  then
+    -- The events of the prefix are dense, so searches need no list.
     return;
   end if;
   while reach is not null loop
@@ -40,8 +57,12 @@ begin
     if cardinality(topics) <= goethe.topics_worth(bound) then
       bound := least(bound, ids_max);
       ids := goethe.merged_entries('topic', topics, after, through, bound, backwards);
-      if (backwards and ids[bound] >= rival_reach) or (not backwards and ids[bound] <= rival_reach) then ids := null;
-      else reach := coalesce(ids[bound], end_id);
+      -- A list is useless if another index gets as far.
+      if (backwards and ids[bound] >= rival_reach) or (not backwards and ids[bound] <= rival_reach)
+      then
+        ids := null;
+      else
+        reach := coalesce(ids[bound], end_id);
       end if;
       return;
     end if;
@@ -49,36 +70,56 @@ begin
     bound := 4 * bound;
     reach := goethe.common_reach(items, after, through, bound, backwards);
   end loop;
+  -- Another index gets to the end of the range.
   reach := end_id;
 end $$;
 
--- Answers { ids, reach } of `look_ahead` for a reader's { search, after, through, backwards }. All these events fit.
-create function goethe.find_ahead(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
+-- Answers { ids, reach } of `look_ahead` for a reader's { search, after, through, backwards }. All
+-- these events fit.
+create function goethe.find_ahead(request jsonb) returns jsonb
+language plpgsql stable with fixed plans as $$
 declare
   items goethe.search[] := goethe.items_of(request->'search');
-  ahead record := goethe.look_ahead(request->'search', (request->>'after')::bigint,
-    least((request->>'through')::bigint, goethe.last_mark()), (request->>'backwards')::boolean);
+  ahead record := goethe.look_ahead(
+    request->'search',
+    (request->>'after')::bigint,
+    least((request->>'through')::bigint, goethe.last_mark()),
+    (request->>'backwards')::boolean);
 begin
-  return jsonb_build_object('reach', ahead.reach::text,
-    'ids', case when ahead.ids is not null then array(select id::text from goethe.fitting(items, ahead.ids)) end);
+  return jsonb_build_object(
+    'reach', ahead.reach::text,
+    'ids', case
+      when ahead.ids is not null then array(select id::text from goethe.fitting(items, ahead.ids))
+    end);
 end $$;
 
 -- Replaces the rows of a cursor in `ids_ahead`. They ignore its query, because that may change.
-create function goethe.store_ids_ahead(c goethe.cursors, search jsonb, mark bigint) returns void language plpgsql as $$
+create function goethe.store_ids_ahead(c goethe.cursors, search jsonb, mark bigint) returns void
+language plpgsql as $$
 declare
-  part constant int := 100;
+  -- A call of a worker then reads only the few ids that it needs.
+  ids_per_row constant int := 100;
   ahead record := goethe.look_ahead(search, c.read_id, mark, false);
   ids bigint[] := ahead.ids;
 begin
-  delete from goethe.ids_ahead where cursor = c.number;
+  delete from goethe.ids_ahead
+  where cursor = c.number;
   insert into goethe.ids_ahead (cursor, after_id, through_id, ids)
-    select c.number, coalesce(ids[n - 1], c.read_id),
-      case when n + part <= cardinality(ids) then ids[n + part - 1] else ahead.reach end, ids[n : n + part - 1]
-    from generate_series(1, greatest(cardinality(ids), 1), part) n;
+  select
+    c.number,
+    coalesce(ids[n - 1], c.read_id),
+    case
+      when n + ids_per_row <= cardinality(ids) then ids[n + ids_per_row - 1]
+      else ahead.reach
+    end,
+    ids[n : n + ids_per_row - 1]
+  from generate_series(1, greatest(cardinality(ids), 1), ids_per_row) n;
 end $$;
 
--- The search for the next `count_max` events of a consumer, with their ids if `ids_ahead` has that many.
-create function goethe.search_ahead(c goethe.cursors, count_max int, mark bigint) returns jsonb language plpgsql as $$
+-- The search for the next `count_max` events of a consumer, with their ids if `ids_ahead` has that
+-- many.
+create function goethe.search_ahead(c goethe.cursors, count_max int, mark bigint) returns jsonb
+language plpgsql as $$
 declare
   search jsonb := goethe.search_in(c.topics, c.query);
   items goethe.search[];
@@ -86,21 +127,42 @@ declare
   next_ids text[];
 begin
   if coalesce(search->>'prefix', '') = '' then return search; end if;
-  select * into next_part from goethe.ids_ahead where cursor = c.number and through_id > c.read_id order by through_id limit 1;
+  select * into next_part
+  from goethe.ids_ahead
+  where cursor = c.number and through_id > c.read_id
+  order by through_id
+  limit 1;
+  -- The list does not reach the cursor's position, or the cursor has moved back before it.
   if not found or next_part.after_id > c.read_id then
-    -- A consumer that keeps up needs no list.
-    perform from goethe.entries('log', '', c.read_id, mark, 257, false) offset 256;
+    -- A consumer that is at most 256 events behind needs no list.
+    perform
+    from goethe.entries('log', '', c.read_id, mark, 257, false)
+    offset 256;
     if not found then return search; end if;
     perform goethe.store_ids_ahead(c, search, mark);
-  elsif next_part.ids is null then return search;
+  elsif next_part.ids is null then
+    -- Searches are cheap in this part of the log.
+    return search;
   end if;
   items := goethe.items_of(search);
-  next_ids := array(select e.id::text
-    from (select a.ids from goethe.ids_ahead a where a.cursor = c.number and a.through_id > c.read_id order by a.through_id) a,
-      lateral (select id from goethe.fitting(items,
-        array(select id from unnest(a.ids) id where id > c.read_id and id <= mark)) offset 0) e
+  next_ids := array(
+    select e.id::text
+    from (
+        select listed.ids
+        from goethe.ids_ahead listed
+        where listed.cursor = c.number and listed.through_id > c.read_id
+        order by listed.through_id) listed,
+      lateral (
+        select id
+        from goethe.fitting(
+          items, array(select id from unnest(listed.ids) id where id > c.read_id and id <= mark))
+        offset 0) e
     limit count_max);
-  if cardinality(next_ids) = count_max then return search || jsonb_build_object('ids', next_ids); end if;
-  delete from goethe.ids_ahead where cursor = c.number and ids is not null;
+  if cardinality(next_ids) = count_max then
+    return search || jsonb_build_object('ids', next_ids);
+  end if;
+  -- The list is used up, so the next call may make a new one.
+  delete from goethe.ids_ahead
+  where cursor = c.number and ids is not null;
   return search;
 end $$;

@@ -1,17 +1,21 @@
--- The `unless` of a scheduled event would not find an event that a trim has removed. So each step of
--- a trim drops the one-time events that its events prevent. The log would skip them at their time
--- anyway. A recurring event stays, because each occurrence asks anew.
+-- The `unless` of a scheduled event would not find an event that a trim has removed. So each step
+-- of a trim drops the one-time events that its events prevent. The log would skip them at their
+-- time anyway. A recurring event stays, because each occurrence asks anew.
 
+-- Whether any one-time event has a condition.
 create function goethe.has_conditions() returns boolean language plpgsql stable as $$
 begin
-  -- The order keeps the planner from a scan of all scheduled events.
+  -- The order keeps the planner from a scan of all scheduled events. It is the expression of the
+  -- index `waiting_conditions`: a tag that every event has which breaks the condition, or '' if
+  -- there is no such tag.
   perform
   from goethe.waiting
   where search is not null and recurrence is null
   order by (case
     when jsonb_path_match(search, '$.items[*].tags[0] != $.items[0].tags[0]')
       or jsonb_array_length(jsonb_path_query_array(search, '$.items[*].tags[0]'))
-        < jsonb_array_length(jsonb_path_query_array(search, '$.items[*]')) then ''
+        < jsonb_array_length(jsonb_path_query_array(search, '$.items[*]'))
+      then ''
     else coalesce(search->'tags'->>0, search->'items'->0->'tags'->>0, '')
   end) collate "C"
   limit 1;
@@ -20,29 +24,31 @@ end $$;
 
 -- The scheduled events whose condition finds an event in a range of a topic, each as
 -- { topic, key, number }. The range must lie within one step.
-create function goethe.find_prevented(of_topic text, after_id bigint, through_id bigint) returns jsonb
-language plpgsql stable as $$
+create function goethe.find_prevented(of_topic text, after_id bigint, through_id bigint)
+returns jsonb language plpgsql stable as $$
 begin
   if (after_id < through_id) is not true then return '[]'; end if;
   return (
-    select coalesce(jsonb_agg(jsonb_build_object('topic', w.topic, 'key', w.key, 'number', w.number)), '[]')
+    select coalesce(
+      jsonb_agg(jsonb_build_object('topic', w.topic, 'key', w.key, 'number', w.number)), '[]')
     from (
         select unnest(e.tags)
         from goethe.stored_events e
         where e.topic = any (array[of_topic]) and e.id > after_id and e.id <= through_id
         union
-        select ''
-      ) labels (tag),
+        select '') labels (tag),
       -- `offset 0` makes the planner look up each tag by itself, and ask the condition last.
       lateral (
         select *
         from goethe.waiting
         where search is not null
           and recurrence is null
+          -- This is the expression of the index again.
           and (case
             when jsonb_path_match(search, '$.items[*].tags[0] != $.items[0].tags[0]')
               or jsonb_array_length(jsonb_path_query_array(search, '$.items[*].tags[0]'))
-                < jsonb_array_length(jsonb_path_query_array(search, '$.items[*]')) then ''
+                < jsonb_array_length(jsonb_path_query_array(search, '$.items[*]'))
+              then ''
             else coalesce(search->'tags'->>0, search->'items'->0->'tags'->>0, '')
           end) collate "C" = labels.tag
           and (jsonb_exists(search->'topics', of_topic) or starts_with(of_topic, search->>'prefix'))
@@ -58,12 +64,13 @@ declare
   through_id bigint;
 begin
   if not goethe.has_conditions() then return null; end if;
-  select * into t from goethe.topics where topic = request->>'topic';
+  select * into t
+  from goethe.topics
+  where topic = request->>'topic';
   if not found then return null; end if;
   through_id := coalesce((goethe.requested_step(t, request)).end_id, 0);
   return jsonb_build_object(
-    'throughId', through_id,
-    'events', goethe.find_prevented(t.topic, t.trimmed_id, through_id));
+    'throughId', through_id, 'events', goethe.find_prevented(t.topic, t.trimmed_id, through_id));
 end $$;
 
 -- Drops the events that `prepare_prevented` has found. The caller holds the log's lock, and then
@@ -82,7 +89,7 @@ begin
   with dropped as (
     delete from goethe.waiting w
     where w.ctid = any (array(
-      select own.ctid
+      select unlocked.ctid
       from jsonb_to_recordset(events) as listed (topic text, key text, number bigint),
         -- A locked row belongs to a transaction that replaces or removes it. All appends would wait
         -- with this step.
@@ -90,9 +97,13 @@ begin
           select x.ctid
           from goethe.waiting x
           where x.topic = listed.topic and x.key = listed.key and x.number = listed.number
-          for update skip locked) own))
+          for update skip locked) unlocked))
     returning goethe.hash_of_waiting(w) as hash)
-  select sum(hash) into dropped_hash from dropped;
+  select sum(hash)
+  into dropped_hash
+  from dropped;
   -- The retention of a standby must not count as a change that keeps the next backup out.
-  update goethe.imports set records_hash = records_hash - dropped_hash where dropped_hash is not null;
+  update goethe.imports
+  set records_hash = records_hash - dropped_hash
+  where dropped_hash is not null;
 end $$;

@@ -1,4 +1,5 @@
--- Drops the deliveries of trimmed events that stand in lanes, so that they keep no other event back.
+-- Drops the deliveries of trimmed events that stand in lanes, so that they keep no other event
+-- back.
 --
 -- A trim cannot do that itself, because it must not lock a cursor after the log. So its process
 -- calls these functions afterwards. Once a minute, one process also calls them for all topics,

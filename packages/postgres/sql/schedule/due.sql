@@ -1,27 +1,46 @@
--- Appends the scheduled events that are due. Any process does that, in steps under the log's lock. A step stores events
--- and deletes their rows in one transaction, so each event comes exactly once.
+-- Appends the scheduled events that are due. Any process does that, in steps under the log's lock.
+-- A step stores events and deletes their rows in one transaction, so each event comes exactly once.
 --
--- Only JavaScript knows cron patterns. So a step stops at a recurring event, and answers with the recurring events
--- that are due. The process sends a plan for each with its next step: the `occurrence` for the metadata, and the next
--- time as `nextMs`. A plan counts only while its event is at the same position.
+-- Only JavaScript knows cron patterns. So a step stops at a recurring event, and answers with the
+-- recurring events that are due. The process sends a plan for each with its next step: the
+-- `occurrence` for the metadata, and the next time as `nextMs`. A plan counts only while its event
+-- is at the same position.
+--
+-- `w` is a row of `waiting`. Its position is its time `at_ms`, and then its `number`. Its condition
+-- is the `search` of `unless` among the events `after` an id. `passed` lists the recurrences that
+-- the process cannot compute, whose events it leaves to others.
 
--- When the log may append the first event. One that was overdue in an import waits a moment, because the next export may
--- have it as appended, and could then not follow. A call of `appendDue` has { isAsked }, and does not wait.
+-- When the log may append the first event. One that was overdue in an import waits a moment,
+-- because the next export may have it as appended, and could then not follow. A call of `appendDue`
+-- has { isAsked }, and does not wait.
 create function goethe.due_time(request jsonb, at_ms bigint, now_ms bigint) returns bigint
 language plpgsql stable strict as $$
 begin
   if at_ms > now_ms or jsonb_exists(request, 'isAsked') then return at_ms; end if;
-  return coalesce((select upper(pause) from goethe.imports where pause @> now_ms and at_ms < lower(pause)), at_ms);
+  -- `pause` is the range of that moment, from the end of the last import on.
+  return coalesce(
+    (select upper(pause)
+     from goethe.imports
+     where pause @> now_ms and at_ms < lower(pause)),
+    at_ms);
 end $$;
 
--- How long it takes until the first event is due; zero or less if it is due, and null if none waits.
-create function goethe.due_in_ms(request jsonb) returns bigint language plpgsql stable with fixed plans as $$
+-- How long it takes until the first event is due; zero or less if it is due, and null if none
+-- waits.
+create function goethe.due_in_ms(request jsonb) returns bigint
+language plpgsql stable with fixed plans as $$
 declare
   now_ms bigint := goethe.time_ms(request);
   floor_ms bigint := goethe.due_floor();
 begin
-  return goethe.due_time(request,
-    (select w.at_ms from goethe.waiting w where w.at_ms >= floor_ms order by w.at_ms, w.number limit 1), now_ms) - now_ms;
+  return goethe.due_time(
+    request,
+    (select w.at_ms
+     from goethe.waiting w
+     where w.at_ms >= floor_ms
+     order by w.at_ms, w.number
+     limit 1),
+    now_ms) - now_ms;
 end $$;
 
 -- The name of an event's next occurrence, under which a request has its plan.
@@ -32,26 +51,41 @@ $$;
 -- Appends scheduled events of one topic, without any check. The caller holds the lock, and sets a
 -- mark afterwards. A call that runs during the upgrade to version 7 passes no `keeps_time`.
 create function goethe.store_waiting(
-  events goethe.waiting[], now bigint, keeps_time boolean default false)
-returns void language plpgsql as $$
+  events goethe.waiting[], now bigint, keeps_time boolean default false
+) returns void language plpgsql as $$
 begin
   if cardinality(events) = 0 then return; end if;
-  perform goethe.store_now((events[1]).topic,
-      jsonb_agg(jsonb_build_array(e.type, array_to_string(e.tags, E'\t'), e.metadata, e.ends_at - e.length, e.length)),
-      string_agg(e.payload, ''), now, keeps_time)
-    from (
-      select w.type, w.tags, w.metadata, w.payload, octet_length(w.payload) as length,
-        sum(octet_length(w.payload)) over (rows unbounded preceding) as ends_at
-      from unnest(events) w) e;
+  -- An event is [type, tags, metadata, offset, length], as `store` takes it.
+  perform goethe.store_now(
+    (events[1]).topic,
+    jsonb_agg(jsonb_build_array(
+      e.type, array_to_string(e.tags, E'\t'), e.metadata, e.ends_at - e.length, e.length)),
+    string_agg(e.payload, ''),
+    now,
+    keeps_time)
+  from (
+    select
+      w.type,
+      w.tags,
+      w.metadata,
+      w.payload,
+      octet_length(w.payload) as length,
+      sum(octet_length(w.payload)) over (rows unbounded preceding) as ends_at
+    from unnest(events) w) e;
 end $$;
 
--- Deletes the row of an event, or moves it to the next time of its plan. Returns the event as the log appends it.
-create function goethe.take_waiting(w goethe.waiting, plan jsonb) returns goethe.waiting language plpgsql as $$
+-- Deletes the row of an event, or moves it to the next time of its plan. Returns the event as the
+-- log appends it.
+create function goethe.take_waiting(w goethe.waiting, plan jsonb) returns goethe.waiting
+language plpgsql as $$
 begin
   if plan->>'nextMs' is null then
-    delete from goethe.waiting x where x.topic = w.topic and x.key = w.key;
+    delete from goethe.waiting own
+    where own.topic = w.topic and own.key = w.key;
   else
-    update goethe.waiting x set at_ms = (plan->>'nextMs')::bigint where x.topic = w.topic and x.key = w.key;
+    update goethe.waiting own
+    set at_ms = (plan->>'nextMs')::bigint
+    where own.topic = w.topic and own.key = w.key;
     perform goethe.lower_due_floor((plan->>'nextMs')::bigint);
   end if;
   if plan is not null then
@@ -67,30 +101,40 @@ create function goethe.condition_of(w goethe.waiting) returns text language sql 
   select w.after::text || w.search::text
 $$;
 
--- Tells for the first conditions of due events whether an event up to `through` breaks them. A condition may have to
--- scan many events. That happens here, so only newer events are left for the lock.
-create function goethe.check_due(until_ms bigint, passed text[], count_max int, through bigint) returns jsonb
-language plpgsql as $$
+-- Tells for the first conditions of due events whether an event up to `through` breaks them. A
+-- condition may have to scan many events. That happens here, so only newer events are left for the
+-- lock. It checks at most 100 conditions, for about 100 ms.
+create function goethe.check_due(until_ms bigint, passed text[], count_max int, through bigint)
+returns jsonb language plpgsql as $$
 declare
   deadline timestamptz := clock_timestamp() + interval '100 milliseconds';
   w goethe.waiting;
   known jsonb := '{}';
   count int := 0;
 begin
-  for w in select * from (select * from goethe.waiting x
-      where x.at_ms between goethe.due_floor() and until_ms and coalesce(x.recurrence <> all (passed), true)
-      order by x.at_ms, x.number limit count_max) due
+  for w in
+    select *
+    from (
+      select *
+      from goethe.waiting candidate
+      where candidate.at_ms between goethe.due_floor() and until_ms
+        and coalesce(candidate.recurrence <> all (passed), true)
+      order by candidate.at_ms, candidate.number
+      limit count_max) due
     where due.search is not null
   loop
-    known := known || jsonb_build_object(goethe.condition_of(w), goethe.conflict(w.search, w.after, through) is not null);
+    known := known || jsonb_build_object(
+      goethe.condition_of(w), goethe.conflict(w.search, w.after, through) is not null);
     count := count + 1;
     exit when count = 100 or clock_timestamp() > deadline;
   end loop;
   return known;
 end $$;
 
--- Takes due events in their order, up to the first one for which the request lacks something. Returns their number.
-create function goethe.take_due(request jsonb, until_ms bigint, passed text[]) returns int language plpgsql as $$
+-- Takes due events in their order, up to the first one for which the request lacks something.
+-- Returns their number.
+create function goethe.take_due(request jsonb, until_ms bigint, passed text[]) returns int
+language plpgsql as $$
 declare
   count_max int := request->>'limit';
   bytes_left int := request->>'bytesMax';
@@ -109,23 +153,38 @@ begin
   -- The clock may have gone back meanwhile, and no event may get an id before its time.
   now := goethe.now(request);
   until_ms := least(until_ms, now / 1000000);
-  -- A locked row belongs to a transaction that replaces or removes it. All appends would wait with this step.
-  for w in select * from goethe.waiting x
-    where x.at_ms between goethe.due_floor() and until_ms and coalesce(x.recurrence <> all (passed), true)
-    order by x.at_ms, x.number limit count_max for update skip locked
+  -- A locked row belongs to a transaction that replaces or removes it. All appends would wait with
+  -- this step.
+  for w in
+    select *
+    from goethe.waiting candidate
+    where candidate.at_ms between goethe.due_floor() and until_ms
+      and coalesce(candidate.recurrence <> all (passed), true)
+    order by candidate.at_ms, candidate.number
+    limit count_max
+    for update skip locked
   loop
     plan := plans->goethe.place_of(w);
     exit when w.recurrence is not null and plan is null;
-    is_prevented := case when w.search is null then false else (known->goethe.condition_of(w))::boolean end;
-    -- The next step checks this condition before the lock. The first event goes on, so that each step gets ahead.
+    -- This is null if `check_due` has not reached the condition.
+    is_prevented := case
+      when w.search is null then false
+      else (known->goethe.condition_of(w))::boolean
+    end;
+    -- The next step checks this condition before the lock. The first event goes on, so that each
+    -- step gets ahead.
     exit when is_prevented is null and count > 0;
     if w.search is not null or w.topic <> (run[1]).topic then
+      -- A condition must see the events that this step has taken before.
       perform goethe.store_waiting(run, now, goethe.keeps_times(request));
       run := '{}';
     end if;
     if w.search is not null and is_prevented is not true then
+      -- After a check before the lock, only the newer events are left to search.
       is_prevented := goethe.conflict(
-        w.search, greatest(w.after, case when not is_prevented then known_id end), goethe.last_id()) is not null;
+        w.search,
+        greatest(w.after, case when not is_prevented then known_id end),
+        goethe.last_id()) is not null;
     end if;
     w := goethe.take_waiting(w, plan);
     if not is_prevented then run := array_append(run, w); end if;
@@ -137,12 +196,15 @@ begin
   return count;
 end $$;
 
--- One step. The request is { limit, bytesMax, plans, plannedMs, passed, notify, isAsked }. The plans cover the time
--- up to `plannedMs`, and `passed` lists the recurrences that this process cannot compute.
+-- One step. The request is { limit, bytesMax, plans, plannedMs, passed, notify, isAsked }. The
+-- plans cover the time up to `plannedMs`, and `passed` lists the recurrences that this process
+-- cannot compute.
 --
--- Answers { count, nowMs, lastIdMs, nextMs, recurring }: the events that the step has taken, the time in the log's last
--- id, the time of the first event that the step has left, and the due events that need a plan.
-create function goethe.append_due(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Answers { count, nowMs, lastIdMs, nextMs, recurring }: the events that the step has taken, the
+-- time in the log's last id, the time of the first event that the step has left, and the due events
+-- that need a plan.
+create function goethe.append_due(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
 declare
   now_ms bigint := goethe.time_ms(request);
   passed text[] := array(select jsonb_array_elements_text(request->'passed'));
@@ -153,47 +215,75 @@ begin
     count := goethe.take_due(request, least(now_ms, (request->>'plannedMs')::bigint), passed);
   end if;
   if count > 0 then
-    -- Each rise leaves a dead row too.
-    if count >= 20 or now_ms - goethe.due_floor() >= 200 then perform goethe.raise_due_floor(now_ms); end if;
+    -- Each rise leaves a dead row too, so the floor rises only after 20 events or 200 ms.
+    if count >= 20 or now_ms - goethe.due_floor() >= 200 then
+      perform goethe.raise_due_floor(now_ms);
+    end if;
     perform goethe.note_change();
     perform goethe.mark();
     if jsonb_exists(request, 'notify') then perform pg_notify(request->>'notify', ''); end if;
   end if;
-  return jsonb_build_object('count', count, 'nowMs', now_ms, 'lastIdMs', goethe.last_id() / 1000000,
-    'nextMs', goethe.due_time(request, (select w.at_ms from goethe.waiting w
-      where w.at_ms >= goethe.due_floor() and coalesce(w.recurrence <> all (passed), true)
-      order by w.at_ms, w.number limit 1), now_ms),
+  return jsonb_build_object(
+    'count', count,
+    'nowMs', now_ms,
+    'lastIdMs', goethe.last_id() / 1000000,
+    'nextMs', goethe.due_time(
+      request,
+      (select w.at_ms
+       from goethe.waiting w
+       where w.at_ms >= goethe.due_floor() and coalesce(w.recurrence <> all (passed), true)
+       order by w.at_ms, w.number
+       limit 1),
+      now_ms),
     'recurring', array(
-      select jsonb_build_object('topic', topic, 'key', key, 'atMs', at_ms, 'order', number, 'recurrence', recurrence)
-      from (select w.topic, w.key, w.at_ms, w.number, w.recurrence from goethe.waiting w
-        where w.at_ms between goethe.due_floor() and now_ms and coalesce(w.recurrence <> all (passed), true)
-        order by w.at_ms, w.number limit (request->>'limit')::int) due
+      select jsonb_build_object(
+        'topic', topic,
+        'key', key,
+        'atMs', at_ms,
+        'order', number,
+        'recurrence', recurrence)
+      from (
+        select w.topic, w.key, w.at_ms, w.number, w.recurrence
+        from goethe.waiting w
+        where w.at_ms between goethe.due_floor() and now_ms
+          and coalesce(w.recurrence <> all (passed), true)
+        order by w.at_ms, w.number
+        limit (request->>'limit')::int) due
       where recurrence is not null));
 end $$;
 
--- Takes the event { topic, key } now, if { place } names its occurrence. A recurring one needs a { plan }. Answers 'appended',
--- 'skipped' or 'gone'.
-create function goethe.run_waiting(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Takes the event { topic, key } now, if { place } names its occurrence. A recurring one needs a
+-- { plan }. Answers 'appended', 'skipped' or 'gone'.
+create function goethe.run_waiting(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
 declare
   known_id bigint := goethe.last_id();
   checked goethe.waiting;
   w goethe.waiting;
   is_prevented boolean := false;
 begin
-  select * into checked from goethe.waiting x where x.topic = request->>'topic' and x.key = request->>'key';
+  -- As in `check_due`, the condition scans the stored events before the lock.
+  select * into checked
+  from goethe.waiting named
+  where named.topic = request->>'topic' and named.key = request->>'key';
   if checked.search is not null then
     is_prevented := goethe.conflict(checked.search, checked.after, known_id) is not null;
   end if;
 
   perform goethe.lock_log();
-  select * into w from goethe.waiting x where x.topic = request->>'topic' and x.key = request->>'key' for update;
+  select * into w
+  from goethe.waiting named
+  where named.topic = request->>'topic' and named.key = request->>'key'
+  for update;
   if not found or goethe.place_of(w) <> request->>'place' then return '"gone"'; end if;
   if goethe.condition_of(w) is distinct from goethe.condition_of(checked) then
+    -- The event has got another condition meanwhile, so that scan does not count.
     is_prevented := false;
     known_id := 0;
   end if;
   if w.search is not null and not is_prevented then
-    is_prevented := goethe.conflict(w.search, greatest(w.after, known_id), goethe.last_id()) is not null;
+    is_prevented := goethe.conflict(
+      w.search, greatest(w.after, known_id), goethe.last_id()) is not null;
   end if;
   w := goethe.take_waiting(w, request->'plan');
   perform goethe.note_change();
@@ -203,9 +293,10 @@ begin
   return '"appended"';
 end $$;
 
--- Gives recurring events the earlier times that core's wrong-clock.ts has computed. Each of the { moves } is
--- [topic, key, place, time], and counts only while its event is at that place.
-create function goethe.move_recurring(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Gives recurring events the earlier times that core's wrong-clock.ts has computed. Each of the
+-- { moves } is [topic, key, place, time], and counts only while its event is at that place.
+create function goethe.move_recurring(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
 declare
   given jsonb;
 begin

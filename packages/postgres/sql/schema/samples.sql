@@ -1,13 +1,13 @@
 -- Removes the samples that ANALYZE has taken of a column before its statistics were turned off.
 --
--- Before PostgreSQL 18, an owner who is no superuser can only alter the column to its own type. That
--- rewrites neither the table nor a plain index, but PostgreSQL refuses it while a view uses the
--- column. So such a view selects only nulls for that moment. Unlike a dropped view, it keeps its
--- owner, its grants and the views on top of it.
+-- Before PostgreSQL 18, an owner who is no superuser can only alter the column to its own type.
+-- That rewrites neither the table nor a plain index, but PostgreSQL refuses it while a view uses
+-- the column. So such a view selects only nulls for that moment. Unlike a dropped view, it keeps
+-- its owner, its grants and the views on top of it.
 --
--- It does rebuild a partial index, such as `redacted_events` for `metadata`, and an upgrade must not
--- read all events. Such a column gets the statistics target 1 instead, which leaves at most three
--- values. With the target 0, no later ANALYZE would replace the old samples.
+-- It does rebuild a partial index, such as `redacted_events` for `metadata`, and an upgrade must
+-- not read all events. Such a column gets the statistics target 1 instead, which leaves at most
+-- three values. With the target 0, no later ANALYZE would replace the old samples.
 
 -- Makes the views of a column independent of it. Returns the statements that restore them.
 create function goethe.detach_views(a pg_catalog.pg_attribute) returns text[] language plpgsql as $$
@@ -41,7 +41,8 @@ begin
   return restores;
 end $$;
 
--- Whether PostgreSQL would read all rows of the table to rebuild an index, or to check a constraint.
+-- Whether PostgreSQL would read all rows of the table to rebuild an index, or to check a
+-- constraint.
 create function goethe.alter_would_scan(a pg_catalog.pg_attribute) returns boolean
 language sql stable as $$
   select exists (
@@ -82,8 +83,8 @@ begin
   end loop;
 end $$;
 
--- An upgrade calls this. A column that it cannot clear must not fail the upgrade, so `goethe doctor`
--- reports it, and the owner of the schema calls this with `may_scan`.
+-- An upgrade calls this. A column that it cannot clear must not fail the upgrade, so
+-- `goethe doctor` reports it, and the owner of the schema calls this with `may_scan`.
 create function goethe.forget_samples(may_scan boolean default false) returns void
 language plpgsql set lock_timeout = '700ms' as $$
 declare
@@ -105,7 +106,8 @@ begin
           and num_nonnulls(most_common_vals, histogram_bounds, most_common_elems) > 0)
   loop
     a := own.attribute;
-    set_target := format('alter table %s alter %I set statistics ', a.attrelid::regclass, a.attname);
+    set_target := format(
+      'alter table %s alter %I set statistics ', a.attrelid::regclass, a.attname);
     begin
       if current_setting('server_version_num')::int >= 180000 then
         perform pg_clear_attribute_stats(own.nspname, own.relname, a.attname, false);
@@ -117,7 +119,8 @@ begin
       end if;
       execute set_target || 0;
     exception when others then
-      raise warning 'The statistics of %.% keep a few sample values: %', own.relname, a.attname, sqlerrm
+      raise warning 'The statistics of %.% keep a few sample values: %',
+        own.relname, a.attname, sqlerrm
         using hint = 'Run `goethe doctor` for the way to remove them.';
       execute set_target || 1;
       execute format('analyze %s (%I)', a.attrelid::regclass, a.attname);

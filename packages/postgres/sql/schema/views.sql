@@ -1,8 +1,10 @@
--- The functions of the views for SQL and BI tools. Users call them too, so they keep their meaning in later versions.
+-- The functions of the views for SQL and BI tools. Users call them too, so they keep their meaning
+-- in later versions.
 
 -- Null unless PostgreSQL accepts the bytes as jsonb.
 create function goethe.json_of(bytes bytea) returns jsonb language plpgsql immutable strict as $$
 begin
+  -- 65279 is the byte order mark.
   return ltrim(convert_from(bytes, 'UTF8'), chr(65279))::jsonb;
 exception when data_exception or statement_too_complex then
   return null;

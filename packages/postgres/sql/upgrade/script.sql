@@ -1,7 +1,8 @@
 -- Creates a log of Goethe, or upgrades it from any earlier version to version {{version}}.
 --
--- The script is one statement, so it takes effect as a whole, also through a pooler. It runs the steps that the tables
--- lack, and then replaces all routines. A second run does no harm, and it leaves a newer schema as it is.
+-- The script is one statement, so it takes effect as a whole, also through a pooler. It runs the
+-- steps that the tables lack, and then replaces all routines. A second run does no harm, and it
+-- leaves a newer schema as it is.
 do $upgrade$
 declare
   schema_oid oid;
@@ -12,16 +13,21 @@ begin
   perform pg_advisory_xact_lock(hashtextextended('goethe schema {{schema}}', 0));
 
   -- `create schema if not exists` would need the right to create schemas even if this one exists.
-  if not exists (select from pg_namespace where nspname = '{{schema}}') then create schema "{{schema}}"; end if;
+  if not exists (select from pg_namespace where nspname = '{{schema}}') then
+    create schema "{{schema}}";
+  end if;
   schema_oid := (select oid from pg_namespace where nspname = '{{schema}}');
   known_relations := array(select oid from pg_class where relnamespace = schema_oid);
   known_routines := array(select oid from pg_proc where pronamespace = schema_oid);
 
-  -- A function tells the version, because a dump without data has no row in `log`. Version 1 lacks that function.
-  if exists (select from pg_class where relnamespace = schema_oid and relname = 'stored_events') then
+  -- A function tells the version, because a dump without data has no row in `log`. Version 1 lacks
+  -- that function.
+  if exists (select from pg_class where relnamespace = schema_oid and relname = 'stored_events')
+  then
     tables_version := coalesce((select version from goethe.log), 1);
     if tables_version > {{version}} then return; end if;
-    if exists (select from pg_proc where pronamespace = schema_oid and proname = 'schema_version') then
+    if exists (select from pg_proc where pronamespace = schema_oid and proname = 'schema_version')
+    then
       tables_version := goethe.schema_version();
       if tables_version > {{version}} then return; end if;
     end if;
@@ -31,8 +37,10 @@ begin
 
 {{stepsBeforeRoutines}}
 
-create or replace function goethe.schema_version() returns int language sql stable as $$ select {{version}} $$;
-create or replace function goethe.oldest_version() returns int language sql stable as $$ select {{oldestVersion}} $$;
+create or replace function goethe.schema_version() returns int
+language sql stable as $$ select {{version}} $$;
+create or replace function goethe.oldest_version() returns int
+language sql stable as $$ select {{oldestVersion}} $$;
 
 {{routines}}
 
@@ -41,6 +49,7 @@ create or replace function goethe.oldest_version() returns int language sql stab
 {{rights}}
 
   perform goethe.add_first_rows('{}');
-  update goethe.log set version = {{version}}, oldest_version = greatest(oldest_version, {{oldestVersion}})
-    where version < {{version}};
+  update goethe.log
+  set version = {{version}}, oldest_version = greatest(oldest_version, {{oldestVersion}})
+  where version < {{version}};
 end $upgrade$;

@@ -1,4 +1,5 @@
--- The last event that trims have taken from a plain cursor; see missed-events.sql. Such a cursor's `count` is 0.
+-- The last event that trims have taken from a plain cursor; see missed-events.sql. Such a cursor's
+-- `count` is 0.
 alter table goethe.losses
   add column missed_to bigint,
   -- Since when such an event is after the position, in UNIX nanoseconds.
