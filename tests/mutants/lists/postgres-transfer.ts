@@ -8,7 +8,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an imported retry in PostgreSQL waits for a clock that was set back',
     promise: 'No job starves',
-    file: 'packages/postgres/sql/transfer/import.sql',
+    file: 'packages/postgres/sql/transfer/import-records.sql',
     before: 'coalesce(c.reported_losses, 0), c.updated_at,',
     after: 'coalesce(c.reported_losses, 0), 0,',
     tests: [move],

@@ -11,7 +11,7 @@ const turns = {
 const lanes = { ...turns, promise: 'Ordered consumers keep the order' }
 const keys = {
   promise: 'Limits hold',
-  file: `${sql}/consumer/key-leases.sql`,
+  file: `${sql}/consumer/key-room.sql`,
   tests: [`${source}/consumer/limit-each.int.test.ts`],
 }
 const remote = [`${source}/remote/remote-workers.int.test.ts`]
@@ -97,6 +97,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a tenant in PostgreSQL keeps its turn',
     ...keys,
+    file: `${sql}/consumer/key-round.sql`,
     promise: turns.promise,
     before: "k.turn := nextval('goethe.numbers');",
     after: 'null;',
@@ -105,6 +106,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a tenant in PostgreSQL counts as full while it has a free slot',
     ...keys,
+    file: `${sql}/consumer/usual-round.sql`,
     promise: turns.promise,
     before: 'coalesce(free_slots = 0, false)',
     after: 'true',

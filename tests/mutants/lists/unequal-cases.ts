@@ -32,7 +32,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the floor of delayed tenants falls only to the latest of them',
     promise: 'No job starves',
-    file: 'packages/postgres/sql/consumer/key-leases.sql',
+    file: 'packages/postgres/sql/consumer/key-round.sql',
     before: 'delayed_key_from => (select min(due_at) from unnest(visited))',
     after: 'delayed_key_from => (select max(due_at) from unnest(visited))',
     tests: ['packages/postgres/src/consumer/limit-each.int.test.ts'],

@@ -233,44 +233,6 @@ begin
   c.wakes := c.wakes + 1;
 end $$;
 
--- The numbers of the cursors that have rows in `key_starts`, with one look into the index for each.
-create function goethe.cursors_with_starts() returns setof bigint language plpgsql stable as $$
-declare
-  last_cursor bigint := 0;
-begin
-  loop
-    select cursor
-    into last_cursor
-    from goethe.key_starts
-    where cursor > last_cursor
-    order by cursor
-    limit 1;
-    exit when not found;
-    return next last_cursor;
-  end loop;
-end $$;
-
--- Deletes the starts that have left their windows. It waits for no lock.
-create function goethe.tidy_key_starts(now bigint) returns void
-language plpgsql with fixed plans as $$
-declare
-  c goethe.cursors;
-begin
-  for c in
-    select *
-    from goethe.cursors
-    where number in (select goethe.cursors_with_starts())
-  loop
-    delete from goethe.key_starts
-    where ctid = any (array(
-      select ctid
-      from goethe.key_starts
-      where cursor = c.number and kept_until <= goethe.time_at(c, now)
-      order by kept_until
-      for update skip locked));
-  end loop;
-end $$;
-
 -- False if a ready delivery can never start, because its key is not the consumer's kind, has no
 -- row, or is full without a lease.
 create function goethe.has_sound_keys(c goethe.cursors) returns boolean

@@ -1,7 +1,7 @@
 -- Finds events in the order of their times, in topics that have events out of order.
 --
--- The lists name the events that are out of order, and `find` has the others. As in search.sql, the
--- search goes in iterations, in each of which the lists that get farthest win. `find` goes no
+-- The lists name the events that are out of order, and `find` has the others. As in iterations.sql,
+-- the search goes in iterations, in each of which the lists that get farthest win. `find` goes no
 -- further than they have come, and it jumps over their runs.
 
 -- The first events with places from `low` up to, but without, `high`, and with ids up to `mark`.

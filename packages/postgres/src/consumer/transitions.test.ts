@@ -18,6 +18,7 @@ function updateOf(columns: string): RegExp {
 
 test('only the routines that do the bookkeeping change the state of a delivery', () => {
   expect(filesWith(/(insert into|delete from) goethe\.deliveries/)).toEqual([
+    'import-records.sql',
     'import.sql',
     'transitions.sql',
   ])

@@ -1,4 +1,4 @@
-/** The operations of cursors.sql, holds.sql, missed-events.sql, retry-now.sql and cursor-reports.sql. */
+/** The operations of cursors.sql, holds.sql, missed-events.sql, retry-now.sql, cursor-lag.sql, cursor-list.sql and description.sql. */
 import type {
   ConsumerDescription,
   CursorDescription,

@@ -20,7 +20,7 @@ export type Query = readonly object[] | undefined
 /** The argument of `place_before` in cursors.sql. */
 export type SeekTarget = { readonly id: Id } | { readonly sequence: number }
 
-/** The type `search` of search.sql. */
+/** The type `search` of matching.sql. */
 export interface Search {
   readonly topics?: readonly string[] | undefined
   readonly prefix?: string | undefined

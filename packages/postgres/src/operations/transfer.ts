@@ -1,4 +1,4 @@
-/** The operations of import.sql, verify.sql and time-checks.sql. */
+/** The operations of import.sql, import-topics.sql, import-records.sql, verify.sql and time-checks.sql. */
 import type { CursorName, Id, NoRequest, SeekTarget } from './fields.js'
 import type { SpanRow } from './reads.js'
 

@@ -12,7 +12,7 @@ import {
 } from '@goethe/core/engine'
 import { type ItemRow, type NamedRecord, hashedTextOf } from './records.js'
 
-/** See `export_deliveries` in export.sql. */
+/** See `export_deliveries` in export-cursors.sql. */
 type Delivery = readonly [
   topic: string,
   id: string,
@@ -90,8 +90,13 @@ function queriesOf({ query, deliveries, replays }: ExportedCursor): CursorRecord
   return [{ text, waitMs: 0 }, ...(interrupted.length > 0 ? [interruptedQuery(interrupted)] : [])]
 }
 
-function isInterrupted(delivery: Delivery): boolean {
-  return delivery[6]
+function isInterrupted([, , , , , , interrupted]: Delivery): boolean {
+  return interrupted
+}
+
+function isBegun(delivery: Delivery): boolean {
+  const [, , , attempts] = delivery
+  return attempts > 0 || isInterrupted(delivery)
 }
 
 /** For a cursor of one topic. */
@@ -99,7 +104,7 @@ function withSequences(record: CursorRecord, row: ExportedCursor): CursorRecord 
   const finished: SequenceRange[] = []
   const attempts = new Map<number, number>()
   const ranges: { from: number; to: number; delayMs: number }[] = []
-  const deliveredTo = row.deliveries.findLast((one) => one[3] > 0 || isInterrupted(one))?.[2] ?? 0
+  const [, , deliveredTo = 0] = row.deliveries.findLast(isBegun) ?? []
   let from = 1
   for (const [, , sequence, count, delayMs, before] of row.deliveries) {
     if (from < sequence) finished.push({ from, to: sequence - 1, toId: BigInt(before) })

@@ -1,4 +1,4 @@
-/** Sends the steps of one import to the functions of import.sql. */
+/** Sends the steps of one import to the functions of import.sql, import-topics.sql and import-records.sql. */
 import { type AbortSignalLike, abortedError } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { callBytesMax, importedRowsMax } from '../limits.js'
