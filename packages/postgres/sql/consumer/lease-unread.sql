@@ -1,8 +1,9 @@
 -- The usual way to lease: the worker gets exactly the next events of the log.
 --
 -- lease.sql adds ready deliveries, searches them, updates them and then reads them for its answer.
--- If there is nothing to choose, one read and one insert do the same. The leases and the answer
--- must not differ from those of lease.sql, which has the rules.
+-- If there is nothing to choose, one read and one insert do the same. The leases and their events
+-- must not differ from those of lease.sql, which has the rules. src/consumer/short-ways.int.test.ts
+-- compares the two.
 
 -- Whether the worker could lease each event that its consumer reads.
 create function goethe.takes_all(c goethe.cursors, request jsonb) returns boolean

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { begin, commit, leave } from '../../tests-support/pending.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
-import type { PostgresLog } from '../index.js'
+import type { PostgresLog, WithinOptions } from '../index.js'
 
 type Call = [topic: string, events: NewEvent | NewEvent[], options?: AppendOptions]
 type Way = (log: PostgresLog, calls: Call[]) => Promise<unknown[]>
@@ -55,14 +55,14 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
       for (const call of calls) outcomes.push(await outcomeOf(append(log, call)))
       return outcomes
     }
-  const ways: Record<string, Way> = {
-    'a lone append': oneByOne((log, call) => log.append(...call)),
-    'a batch': (log, calls) => Promise.all(calls.map((call) => outcomeOf(log.append(...call)))),
-    'a transaction': oneByOne(async (log, call) => {
+  /** With `isJoined`, the transaction has a second call, which changes nothing. */
+  const inTransaction = (options?: WithinOptions, isJoined = false): Way =>
+    oneByOne(async (log, call) => {
       const client = await database.pool.connect()
       try {
         await client.query('begin')
-        const { receipt } = await log.within(client).append(...call)
+        const { receipt } = await log.within(client, options).append(...call)
+        if (isJoined) await log.within(client).unschedule('other', 'missing')
         await commit(client)
         return await receipt()
       } catch (error) {
@@ -72,7 +72,11 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
       } finally {
         client.release()
       }
-    }),
+    })
+  const ways: Record<string, Way> = {
+    'a lone append': oneByOne((log, call) => log.append(...call)),
+    'a batch': (log, calls) => Promise.all(calls.map((call) => outcomeOf(log.append(...call)))),
+    'a transaction': inTransaction(),
   }
 
   /** The clock stands still, so each id must follow the last one instead of the time. */
@@ -99,6 +103,13 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
       ),
     )
 
+  async function resultOf(log: PostgresLog & { schema: string }, way: Way, calls: Call[]) {
+    const tables = ['stored_events', 'tags', 'topics', 'producers', 'marks', 'removals', 'waiting']
+    await database.pool.query(tables.map((name) => `delete from ${log.schema}.${name}`).join(';'))
+    await stock(log)
+    return { outcomes: await way(log, [...usual, ...calls]), rows: await rowsOf(log) }
+  }
+
   test.each(Object.keys(ways))('%s with usual conditions needs no loop', async (way) => {
     const log = await openLog()
     await stock(log)
@@ -120,20 +131,6 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
       create or replace function ${general.schema}.are_plain(parts ${general.schema}.part[], last_id bigint)
         returns boolean language sql as 'select false'`)
 
-    async function resultOf(log: typeof short, way: Way, calls: Call[]) {
-      const tables = [
-        'stored_events',
-        'tags',
-        'topics',
-        'producers',
-        'marks',
-        'removals',
-        'waiting',
-      ]
-      await database.pool.query(tables.map((name) => `delete from ${log.schema}.${name}`).join(';'))
-      await stock(log)
-      return { outcomes: await way(log, [...usual, ...calls]), rows: await rowsOf(log) }
-    }
     for (const [wayName, way] of Object.entries(ways)) {
       for (const [name, calls] of Object.entries(doubtful)) {
         const [found, wanted] = await Promise.all(
@@ -141,6 +138,21 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
         )
         expect(found, `${wayName} with ${name}`).toEqual(wanted)
       }
+    }
+  })
+
+  test('a lone call and a commit side by side do what the joined calls of a transaction do', async () => {
+    const logs = [await openLog(), await openLog(), await openLog()]
+    const commits = [
+      inTransaction({}, true),
+      inTransaction(),
+      inTransaction({ visible: 'afterCommit' }),
+    ]
+    for (const [name, calls] of Object.entries(doubtful)) {
+      const [joined, lone, sideBySide] = await Promise.all(
+        logs.map((log, at) => resultOf(log, commits[at]!, calls)),
+      )
+      expect({ lone, sideBySide }, `with ${name}`).toEqual({ lone: joined, sideBySide: joined })
     }
   })
 

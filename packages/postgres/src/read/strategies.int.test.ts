@@ -57,7 +57,7 @@ describe.skipIf(!hasPostgres)('the strategies of a search', () => {
           for (const { backwards, listed } of ways) {
             const values = [search, listed, ...range, countMax, backwards]
             const [{ found, wanted }] = (await database.pool.query(text, values)).rows
-            expect(wanted, name).not.toEqual([])
+            expect(wanted, `events of ${name}`).not.toEqual([])
             expect(found, `${name}: ${values.slice(2).join()}`).toEqual(wanted)
           }
         }
