@@ -74,6 +74,16 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     ],
   },
   {
+    title: 'Read with `batches`, not with `blocks`',
+    removes: [
+      'Reader.blocks',
+      'BlockReader.blocks',
+      'Consumer.checked',
+      'RemoteConsumer.checked',
+      'WebConsumer.checked',
+    ],
+  },
+  {
     title: 'Erase runs before you redact all topics',
     edits: [withoutAdvice('RUNS_NOT_ERASED', adviceOnWorkflows)],
   },
