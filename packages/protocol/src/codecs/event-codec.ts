@@ -1,5 +1,6 @@
-/** Hand-written encoder for the messages of ReadEvents. */
+/** Hand-written codec for single events, as ReadEvents and Seek send them. */
 import type { Event } from '../gen/goethe/v1/read_pb.js'
+import type { MessageReader } from '../fields/message-reader.js'
 import {
   MessageWriter,
   bytesFieldSize,
@@ -21,19 +22,53 @@ const fields = {
 const idFieldBytes = 9
 
 export function encodeEvent(event: Event): Uint8Array {
-  const { topic, id, payload, type, tags, metadata, time } = event
-  const sequence = Number(event.sequence)
-  let size = textFieldSize(topic) + idFieldBytes + varintFieldSize(sequence)
+  return writeEvent(new MessageWriter(eventSize(event)), event).bytes
+}
+
+export function eventSize({ topic, sequence, payload, type, tags, metadata, time }: Event): number {
+  let size = textFieldSize(topic) + idFieldBytes + varintFieldSize(Number(sequence))
   if (payload.length > 0) size += bytesFieldSize(payload.length)
   for (const tag of tags) size += textFieldSize(tag)
   for (const text of [type, metadata]) if (text !== '') size += textFieldSize(text)
-  if (time !== undefined) size += idFieldBytes
-  const writer = new MessageWriter(size).textField(fields.topic, topic).fixed64Field(fields.id, id)
-  writer.varintField(fields.sequence, sequence)
+  return time === undefined ? size : size + idFieldBytes
+}
+
+export function writeEvent(writer: MessageWriter, event: Event): MessageWriter {
+  const { topic, id, sequence, payload, type, tags, metadata, time } = event
+  writer.textField(fields.topic, topic).fixed64Field(fields.id, id)
+  writer.varintField(fields.sequence, Number(sequence))
   if (payload.length > 0) writer.bytesField(fields.payload, payload)
   if (type !== '') writer.textField(fields.type, type)
   for (const tag of tags) writer.textField(fields.tags, tag)
   if (metadata !== '') writer.textField(fields.metadata, metadata)
   if (time !== undefined) writer.fixed64Field(fields.time, time)
-  return writer.bytes
+  return writer
+}
+
+/** Reads an event with its length, and skips unknown fields. The payload is a part of the reader's bytes, of the same class. */
+export function readEvent(reader: MessageReader): Event {
+  const outer = reader.enter()
+  const event: Event = {
+    $typeName: 'goethe.v1.Event',
+    topic: '',
+    id: 0n,
+    sequence: 0n,
+    payload: new Uint8Array(),
+    type: '',
+    tags: [],
+    metadata: '',
+  }
+  for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
+    if (tag === fields.topic) event.topic = reader.string()
+    else if (tag === fields.id) event.id = reader.fixed64()
+    else if (tag === fields.sequence) event.sequence = reader.uint64()
+    else if (tag === fields.payload) event.payload = reader.subarray()
+    else if (tag === fields.type) event.type = reader.string()
+    else if (tag === fields.tags) event.tags.push(reader.string())
+    else if (tag === fields.metadata) event.metadata = reader.string()
+    else if (tag === fields.time) event.time = reader.fixed64()
+    else reader.skip(tag)
+  }
+  reader.leave(outer)
+  return event
 }

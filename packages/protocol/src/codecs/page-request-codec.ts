@@ -22,8 +22,8 @@ import {
   varintSize,
 } from '../fields/message-writer.js'
 import {
-  type NumericPosition,
-  isNumeric,
+  type UsualPosition,
+  isUsual,
   positionSize,
   readPosition,
   writePosition,
@@ -49,7 +49,7 @@ const fields = {
 } as const
 
 type TopicRead = PageRequest & {
-  read: ReadRequest & { topics: { topics: { value: string } }; from?: NumericPosition | undefined }
+  read: ReadRequest & { topics: { topics: { value: string } }; from?: UsualPosition | undefined }
 }
 
 type CallPage = PageRequest & { call: ShortCall }
@@ -99,7 +99,7 @@ function isTopicRead(page: PageRequest): page is TopicRead {
   return (
     (page.call ?? read.to ?? read.point) === undefined &&
     (read.since ?? read.until ?? read.afterTime ?? read.logOrder ?? read.places) === undefined &&
-    (read.from === undefined || isNumeric(read.from)) &&
+    (read.from === undefined || isUsual(read.from)) &&
     (read.limit ?? 0) <= Number.MAX_SAFE_INTEGER &&
     !read.follow
   )

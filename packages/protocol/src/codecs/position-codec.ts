@@ -1,30 +1,34 @@
-/** Hand-written codec for the positions at which most pages begin: an edge, an id or a sequence. */
+/** Hand-written codec for the positions of most pages and seeks: an edge, an id, a sequence or a time. */
 import type { Position } from '../gen/goethe/v1/read_pb.js'
 import type { MessageReader } from '../fields/message-reader.js'
-import { type MessageWriter, varintSize } from '../fields/message-writer.js'
+import { type MessageWriter, textFieldSize, varintSize } from '../fields/message-writer.js'
 
-const fields = { edge: 0x08, id: 0x11, sequence: 0x18, after: 0x21 } as const
+const fields = { edge: 0x08, id: 0x11, sequence: 0x18, after: 0x21, time: 0x32 } as const
 
-export type NumericPosition = Position & { at: { case: keyof typeof fields } }
+export type UsualPosition = Position & { at: { case: keyof typeof fields } }
 
 /** False if the position needs the generated codec. */
-export function isNumeric(position: Position): position is NumericPosition {
+export function isUsual(position: Position): position is UsualPosition {
   const { at } = position
+  if (at.case === 'time') return true
   if (at.case === 'id' || at.case === 'after') return BigInt.asUintN(64, at.value) === at.value
   if (at.case !== 'edge' && at.case !== 'sequence') return false
   return at.value >= 0 && at.value <= Number.MAX_SAFE_INTEGER
 }
 
-export function positionSize({ at }: NumericPosition): number {
+export function positionSize({ at }: UsualPosition): number {
+  if (at.case === 'time') return textFieldSize(at.value)
   return 1 + (at.case === 'id' || at.case === 'after' ? 8 : varintSize(Number(at.value)))
 }
 
 /** Writes the position with its length. */
-export function writePosition(writer: MessageWriter, position: NumericPosition): void {
+export function writePosition(writer: MessageWriter, position: UsualPosition): void {
   const { at } = position
-  writer.varint(positionSize(position)).varint(fields[at.case])
-  if (at.case === 'id' || at.case === 'after') writer.fixed64(at.value)
-  else writer.varint(Number(at.value))
+  const tag = fields[at.case]
+  writer.varint(positionSize(position))
+  if (at.case === 'time') writer.textField(tag, at.value)
+  else if (at.case === 'id' || at.case === 'after') writer.fixed64Field(tag, at.value)
+  else writer.varint(tag).varint(Number(at.value))
 }
 
 /** Returns undefined if the position needs the generated codec. */
@@ -46,6 +50,8 @@ function readField(reader: MessageReader): Position['at'] | undefined {
       return { case: 'sequence', value: reader.uint64() }
     case fields.after:
       return { case: 'after', value: reader.fixed64() }
+    case fields.time:
+      return { case: 'time', value: reader.string() }
     default:
       return undefined
   }

@@ -84,6 +84,13 @@ export class MessageReader {
     return new Uint8Array(buffer as ArrayBuffer, byteOffset + at, length)
   }
 
+  /** Like `view`, but the part of a Buffer is a Buffer. */
+  subarray(): Uint8Array {
+    const length = this.varint()
+    const at = this.#advance(length)
+    return this.bytes.subarray(at, at + length)
+  }
+
   string(): string {
     const length = this.varint()
     const at = this.#advance(length)

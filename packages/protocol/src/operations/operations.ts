@@ -7,10 +7,13 @@ import {
   ArgumentError,
   type HistogramOptions,
   type Position,
+  type ReadTopics,
+  type SeekOptions,
   type TrimOptions,
   systemClock,
 } from '@goethe/core'
 import {
+  type CheckedSeek,
   checkConsistencyOptions,
   checkCursors,
   checkDeleteOptions,
@@ -69,23 +72,33 @@ import { conditionalDeletion } from './conditional-deletion.js'
 import { consumerOperations } from './consumer-operations.js'
 import { projectionOperations } from './projection-operations.js'
 
+/** A server of release 0.13 ignores `topics` and `match`, but refuses a time. So a client sends them only `byTime`. */
+export function seekRequest(
+  topics: ReadTopics,
+  { start, nearest, comparesTimes, consistency }: CheckedSeek,
+  { match }: SeekOptions,
+  byTime: boolean,
+): messages.SeekRequest {
+  const request: messages.SeekRequest = {
+    $typeName: 'goethe.v1.SeekRequest',
+    topic: typeof topics === 'string' ? topics : '',
+    position:
+      byTime && typeof start === 'bigint'
+        ? timeToMessage(textOfTime(start, comparesTimes))
+        : positionToMessage(start),
+    match: queryToMessage(checkQuery(match)),
+    nearest: nearestToMessage(nearest),
+    consistency: consistencyToMessage(consistency),
+  }
+  if (typeof topics !== 'string') request.topics = selectorToMessage(topics)
+  return request
+}
+
 const table = {
   seek: operation('seek', methods.seek, {
     kind: 'read',
-    request(topics, position, options = {}) {
-      const { start, nearest, comparesTimes, consistency } = checkSeek(topics, position, options)
-      // A server of release 0.13 ignores `topics` and `match`, but refuses a time. So a client sends them only with one.
-      const isTime = typeof start === 'bigint' && isTimePosition(position)
-      return create(messages.SeekRequestSchema, {
-        ...(typeof topics === 'string' ? { topic: topics } : { topics: selectorToMessage(topics) }),
-        position: isTime
-          ? timeToMessage(textOfTime(start, comparesTimes))
-          : positionToMessage(start),
-        match: queryToMessage(checkQuery(options.match)),
-        nearest: nearestToMessage(nearest),
-        consistency: consistencyToMessage(consistency),
-      })
-    },
+    request: (topics, position, options = {}) =>
+      seekRequest(topics, checkSeek(topics, position, options), options, isTimePosition(position)),
     async serve(log, { topic, topics, position, match, nearest, consistency }) {
       const at = notEmpty(positionInputFromMessage(position), 'The position')
       if (topics !== undefined && topic !== '')
@@ -95,7 +108,8 @@ const table = {
         nearest: nearestFromMessage(nearest),
         consistency: consistencyFromMessage(consistency),
       })
-      return create(messages.SeekResponseSchema, event && { event: eventToMessage(event) })
+      const $typeName = 'goethe.v1.SeekResponse'
+      return event === undefined ? { $typeName } : { $typeName, event: eventToMessage(event) }
     },
     result: ({ event }) => event && eventFromMessage(event),
   }),

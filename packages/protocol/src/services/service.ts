@@ -37,6 +37,12 @@ import {
 import { type ReadPage, decodePages, encodePages } from '../codecs/page-codec.js'
 import { decodePageRequests, encodePageRequests } from '../codecs/page-request-codec.js'
 import { type ReadMessage, decodeRead, encodeRead } from '../codecs/read-codec.js'
+import {
+  decodeSeekRequest,
+  decodeSeekResponse,
+  encodeSeekRequest,
+  encodeSeekResponse,
+} from '../codecs/seek-codec.js'
 import { costOfMessage } from '../fields/request-cost.js'
 
 /** Converts messages to bytes and back. */
@@ -134,6 +140,11 @@ export const eventLogMethods = {
   read: { ...log.read, response: readCodec },
   readEvents: { ...log.readEvents, response: { ...log.readEvents.response, encode: encodeEvent } },
   readPages: { ...log.readPages, request: pageRequestsCodec, response: pagesCodec },
+  seek: {
+    ...log.seek,
+    request: { encode: encodeSeekRequest, decode: decodeSeekRequest },
+    response: { encode: encodeSeekResponse, decode: decodeSeekResponse },
+  },
   consume: { ...log.consume, request: commandCodec, response: reportCodec },
 } as const
 
