@@ -12,7 +12,6 @@ const ownCheckout = fileURLToPath(new URL('../..', import.meta.url))
 
 interface Variant {
   isEarlier?: boolean
-  options?: ClientPackage.ConnectOptions
   /** Reads with a client that is generated from the proto files, as in other languages. */
   hasStubs?: boolean
 }
@@ -28,18 +27,14 @@ export function goetheCaller(name: string, variant: Variant = {}): CallerKind {
   }
 }
 
-async function start(
-  checkout: string,
-  directory: string,
-  { options, hasStubs }: Variant,
-): Promise<Caller> {
+async function start(checkout: string, directory: string, { hasStubs }: Variant): Promise<Caller> {
   const clientUrl = pathToFileURL(resolve(checkout, 'packages/client/dist/index.js'))
   const { connect } = (await import(clientUrl.href)) as typeof ClientPackage
   const [port, httpPort] = [await freePort(), await freePort()]
   const ports = ['--grpc-port', String(port), '--http-port', String(httpPort)]
   const args = ['serve', '--data', directory, '--durability', 'fsync', ...ports]
   const server = await startNode(resolve(checkout, 'packages/cli/dist/main.js'), args, httpPort)
-  const log = connect(`goethe://127.0.0.1:${port}`, options)
+  const log = connect(`goethe://127.0.0.1:${port}`)
   const stub = hasStubs === true ? stubOf(checkout, port) : undefined
   const ids: bigint[] = []
   let cursor: ReturnType<typeof log.cursor> | undefined

@@ -15,7 +15,6 @@ const listStep = 70
 const list = Array.from({ length: 28 }, (_, at) => `user-${at * listStep}`)
 
 const ours = goetheCaller('Goethe')
-const streamed = goetheCaller('Goethe, streamCalls', { options: { streamCalls: true } })
 const earlier = goetheCaller('earlier Goethe', { isEarlier: true })
 const stubs = [
   goetheCaller(ours.name, { hasStubs: true }),
@@ -61,8 +60,8 @@ const goals: Goal[] = [
 ]
 
 export const loneCallScenarios: readonly Scenario[] = [
-  scenario('commit', 'a cursor commits each event', commits, [ours, streamed, earlier]),
-  scenario('seek', 'a seek of an id', seeks, [ours, streamed, earlier]),
+  scenario('commit', 'a cursor commits each event', commits, [ours, earlier]),
+  scenario('seek', 'a seek of an id', seeks, [ours, earlier]),
   scenario('page', 'a page of 10 events', pages(10, 1000), [ours, earlier]),
   scenario('list-page', 'a page of 10 events from 28 of 2,000 topics', listPages, [ours, earlier]),
   scenario('stub-read', '1,000 events through generated stubs', pages(1000, 20), stubs),

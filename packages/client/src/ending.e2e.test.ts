@@ -41,26 +41,45 @@ describe('a program ends by itself', () => {
     expect(ended).toBe('1\nGOETHE_CLOSED')
   })
 
-  it('without close(), once nothing was under way for a while', async () => {
-    // This clock runs 20 times as fast, so ten seconds take half a second.
+  // The timers of this clock never fire, so nothing ends the idle streams.
+  const stillClock =
+    'clock: { now: () => BigInt(Date.now()) * 1_000_000n, setTimer: () => () => {} }'
+
+  it('without close(), as soon as no call is in flight', async () => {
     const ended = await output(
       `
       const read = await log.read('t').toArray()
       console.log((await log.append('t', Buffer.from('2'))).firstSequence)
       for await (const delivery of log.consumer('t', 'c')) { await delivery.ack(); break }
+      for (let left = 50; left > 0; left--) await log.seek('t', 1)
       console.log(read.length)`,
-      `deadlineMs: 600_000,
-      connectTimeoutMs: 600_000,
-      clock: {
-        now: () => BigInt(Date.now()) * 1_000_000n,
-        setTimer: (callback, delayMs, kind) => {
-          const timer = setTimeout(callback, delayMs / 20)
-          if (kind === 'background') timer.unref()
-          return () => clearTimeout(timer)
-        },
-      }`,
+      stillClock,
     )
     expect(ended).toBe('2\n1')
+  })
+
+  it('without close(), only after the calls that it has not awaited', async () => {
+    const calls = [
+      `log.seek('t', 1)`,
+      `log.read('t').toArray()`,
+      `log.append('t', 'x')`,
+      `cursor.read().toArray()`,
+      `cursor.commit(event)`,
+      `log.describe('t')`,
+      `log.close()`,
+    ]
+    const ended = await output(
+      `
+      const cursor = log.cursor('t', 'c')
+      const [event] = await cursor.read().toArray()
+      await log.append('t', 'x')
+      for (let left = 50; left > 0; left--) await log.seek('t', 1)
+      const calls = [${calls.map((call) => `() => ${call}`).join(', ')}]
+      const next = (at) => calls[at]?.().then(() => (console.log(at), setImmediate(next, at + 1)))
+      next(0)`,
+      stillClock,
+    )
+    expect(ended).toBe([...calls.keys()].join('\n'))
   })
 
   it('when it never called anything', async () => {

@@ -11,7 +11,7 @@ export interface LocalClient extends EventLogApi {
   on(event: 'reconnect', listener: () => void): unknown
 }
 
-/** A script that has done its work should exit at once, and a new local stream costs little. */
+/** A new local stream costs little, so the owner need not keep idle ones. */
 const idleMs = 200
 
 export function connectLocal(local: LocalServer, token: string): LocalClient {

@@ -1,16 +1,16 @@
 /**
  * One stream of appends: many appends in one message, many messages in flight, answers in the same
  * order. The client sends nothing before the server has told its size limit for messages. It ends
- * an idle stream, because an open one would keep the process alive and keep the server from closing
- * the connection.
+ * an idle stream, because an open one would keep the server from closing the connection.
  */
-import type { ClientDuplexStream } from '@grpc/grpc-js'
 import type { GoetheError } from '@goethe/core'
 import { type AppendOutcome, type StreamedAppend, messageBytesHeader } from '@goethe/protocol'
+import type { SharedStream } from '../connection/calls.js'
 import { errorOf } from '../connection/failures.js'
+import type { SetBusy } from '../connection/process-hold.js'
 import type { CheckedConnectOptions } from '../options.js'
 
-export type AppendCall = ClientDuplexStream<readonly StreamedAppend[], readonly AppendOutcome[]>
+export type AppendCall = SharedStream<readonly StreamedAppend[], readonly AppendOutcome[]>
 
 /** How a stream ended. */
 export interface StreamEnd {
@@ -37,7 +37,8 @@ const farewellMs = 1000
 export class AppendStream {
   /** How it ended; never rejects. */
   readonly ended: Promise<StreamEnd>
-  readonly #call: AppendCall
+  readonly #call: AppendCall['call']
+  readonly #setBusy: SetBusy
   readonly #options: CheckedConnectOptions
   readonly #events: AppendStreamEvents
   #bytesMax = 0
@@ -47,10 +48,17 @@ export class AppendStream {
   #answered = false
   #refusal: GoetheError | undefined
   #usable = true
+  /** True once `close` of the client waits for the end. */
+  #isAwaited = false
   #stopIdling: (() => void) | undefined
 
-  constructor(call: AppendCall, options: CheckedConnectOptions, events: AppendStreamEvents) {
+  constructor(
+    { call, setBusy }: AppendCall,
+    options: CheckedConnectOptions,
+    events: AppendStreamEvents,
+  ) {
     this.#call = call
+    this.#setBusy = setBusy
     this.#options = options
     this.#events = events
     this.#answeredAt = options.nowMs()
@@ -95,6 +103,11 @@ export class AppendStream {
     return this.#askedAt === undefined ? 0 : this.#options.nowMs() - this.#askedAt
   }
 
+  /** Call it when callers have come or gone. The stream keeps the process alive only for them. */
+  noteCallers(): void {
+    this.#setBusy(this.#isAwaited || !this.#events.isIdle())
+  }
+
   write(parts: readonly StreamedAppend[]): void {
     this.#askedAt ??= this.#options.nowMs()
     this.#call.write(parts)
@@ -110,6 +123,8 @@ export class AppendStream {
    */
   end(kind?: 'background'): () => void {
     this.#leave()
+    this.#isAwaited = kind !== 'background'
+    this.noteCallers()
     this.#call.end()
     return this.#options.clock.setTimer(
       () => {

@@ -12,6 +12,7 @@ import {
 import { ConnectFailure } from './connect-failure.js'
 import { checkHttp2Timers, loadHttp2 } from './http2-timers.js'
 import { isThisMachine } from './local-address.js'
+import { ProcessHold } from './process-hold.js'
 import { readingAhead } from './read-ahead.js'
 import type { CheckedConnectOptions, TlsOptions } from '../options.js'
 
@@ -48,9 +49,14 @@ export function grpcClient(address: string, options: CheckedConnectOptions): Grp
     ...(serverName !== undefined && { 'grpc.ssl_target_name_override': serverName }),
   }
   const target = `${local === undefined ? 'dns' : 'unix'}:${address}`
-  const secured = readingAhead(channelCredentials(tls, ip), readAheadBytes)
+  const hold = new ProcessHold()
+  const secured = readingAhead(channelCredentials(tls, ip), readAheadBytes, (socket) =>
+    hold.watch(socket),
+  )
   void checkHttp2Timers()
-  return new GrpcClient(target, secured, channelOptions)
+  const client = new GrpcClient(target, secured, channelOptions)
+  hold.attach(client)
+  return client
 }
 
 export function isReady(client: GrpcClient): boolean {

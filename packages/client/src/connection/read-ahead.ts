@@ -12,11 +12,12 @@ import type { ChannelCredentials } from '@grpc/grpc-js'
 
 /**
  * Lets each connection of these credentials take `bytesMax` that HTTP/2 has not asked for yet. Only
- * the credentials get to see the sockets of grpc-js. Their method is internal; tests check it.
+ * the credentials get to see the sockets of grpc-js, so they pass each to `onSocket`. Their method is internal; tests check it.
  */
 export function readingAhead(
   credentials: ChannelCredentials,
   bytesMax: number,
+  onSocket?: (socket: Socket) => void,
 ): ChannelCredentials {
   const createConnector = credentials._createSecureConnector.bind(credentials)
   credentials._createSecureConnector = (...args) => {
@@ -24,6 +25,7 @@ export function readingAhead(
     const connect = connector.connect.bind(connector)
     connector.connect = async (plain) => {
       const { socket, secure } = await connect(plain)
+      onSocket?.(socket)
       return { socket: readAhead(socket, bytesMax), secure }
     }
     return connector

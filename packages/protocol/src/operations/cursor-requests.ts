@@ -63,47 +63,54 @@ export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
 }
 
 export function openCursorRequest(
-  cursor: CursorName,
+  { topic, consumer, hold }: CursorName,
   from: Position | undefined,
   match?: CheckedQuery,
 ): messages.OpenCursorRequest {
-  return create(messages.OpenCursorRequestSchema, {
-    ...named(cursor),
+  const request: messages.OpenCursorRequest = {
+    $typeName: 'goethe.v1.OpenCursorRequest',
+    topic,
+    consumer,
     match: queryToMessage(match),
-    ...(from !== undefined && { from: positionToMessage(from) }),
-  })
+    ifUnused: false,
+    boundedHold: false,
+    skipTrimmed: false,
+    session: 0n,
+  }
+  if (from !== undefined) request.from = positionToMessage(from)
+  return Object.assign(request, holdFields(hold))
 }
 
 /** `session`: the session under which the caller owns the cursor; undefined takes it over. */
 export function commitCursorRequest(
-  cursor: CursorName,
+  { topic, consumer, hold }: CursorName,
   event: EventReference,
   session: bigint | undefined,
 ): messages.CommitCursorRequest {
-  const { id, sequence } = checkReference(event, cursor.topic)
-  return create(messages.CommitCursorRequestSchema, {
-    ...named(cursor),
+  const { id, sequence } = checkReference(event, topic)
+  const request: messages.CommitCursorRequest = {
+    $typeName: 'goethe.v1.CommitCursorRequest',
+    topic,
+    consumer,
     id,
     sequence: BigInt(sequence),
-    ...(session !== undefined && { session }),
-  })
+    refusePassed: false,
+    match: [],
+    boundedHold: false,
+  }
+  if (session !== undefined) request.session = session
+  return Object.assign(request, holdFields(hold))
 }
 
 export function seekCursorRequest(
-  cursor: CursorName,
+  { topic, consumer, hold }: CursorName,
   position: Position,
 ): messages.SeekCursorRequest {
-  checkPosition(position, !isOverSeveral(cursor.topic))
+  checkPosition(position, !isOverSeveral(topic))
   return create(messages.SeekCursorRequestSchema, {
-    ...named(cursor),
+    topic,
+    consumer,
+    ...holdFields(hold),
     position: positionToMessage(position),
   })
-}
-
-function named({
-  topic,
-  consumer,
-  hold,
-}: CursorName): Omit<CursorName, 'hold'> & ReturnType<typeof holdFields> {
-  return { topic, consumer, ...holdFields(hold) }
 }

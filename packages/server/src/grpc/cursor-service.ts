@@ -23,11 +23,13 @@ export async function openCursor(
     match,
     ifUnused,
     skipTrimmed,
+    session,
   }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
     hold: wantedHold(hold, boundedHold),
     skipTrimmed,
+    session: session === 0n ? undefined : Number(session),
     ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
   const position = positionFromMessage(from)
@@ -36,11 +38,12 @@ export async function openCursor(
     return create(messages.OpenCursorResponseSchema)
   }
   const { id, sequence } = await cursor.begin(position)
-  return create(messages.OpenCursorResponseSchema, {
+  return {
+    $typeName: 'goethe.v1.OpenCursorResponse',
     session: BigInt(cursor.session ?? 0),
     id,
     sequence: BigInt(sequence),
-  })
+  }
 }
 
 export async function getCursor(
@@ -90,7 +93,7 @@ export async function commitCursor(
   await cursor.commit({ id, sequence: Number(sequence) }).catch((error: unknown) => {
     if (!mayBeOvertaken || !isGoetheError(error, 'GOETHE_ALREADY_COMMITTED')) throw error
   })
-  return create(messages.CommitCursorResponseSchema, { session: BigInt(cursor.session ?? 0) })
+  return { $typeName: 'goethe.v1.CommitCursorResponse', session: BigInt(cursor.session ?? 0) }
 }
 
 export async function seekCursor(

@@ -2,10 +2,12 @@
  * Runs the calls that arrive in a stream of ReadPages. Each passes the same checks as a call of its own: the server
  * identifies its caller, counts it against the limits, and records it under the name of its method.
  */
-import { Metadata } from '@grpc/grpc-js'
 import { type ReadPage, errorToMessage, eventLogMethods, type messages } from '@goethe/protocol'
-import { type Call, CallRecord, type SurfaceCall, beginCall } from './grpc-call.js'
+import { outsideOfSpans } from '../observe/tracing.js'
+import { CallRecord, type SurfaceCall, beginCall } from './grpc-call.js'
+import type { StreamCall } from './grpc-stream.js'
 import { titleOf } from './method-definition.js'
+import { cursorPage } from './pages.js'
 import { ReceivedMessage } from './received-message.js'
 import { unaryServices } from './unary-services.js'
 
@@ -17,29 +19,46 @@ const services = new Map(
     .map((service) => [service.method.path, { title: titleOf(service.method), ...service }]),
 )
 
-/** A call has no headers of its own, so its span becomes a child of the stream's. */
-const noHeaders = new Metadata()
-
 /** The outcome is empty for a method that needs a call of its own. */
 export type RunCall = (call: messages.ShortCall) => Promise<Pick<ReadPage, 'response' | 'error'>>
 
 /** The returned function never rejects. */
-export function shortCalls(opening: Call, stream: SurfaceCall): RunCall {
+export function shortCalls(opening: StreamCall, stream: SurfaceCall): RunCall {
   const { context } = opening
+  // grpc-js would ask the socket again for each call, and parse the certificate.
+  let authContext: ReturnType<SurfaceCall['getAuthContext']> | undefined
+  const { metadata } = stream
+  const caller = {
+    metadata,
+    getPeer: () => opening.peer,
+    getAuthContext: () => (authContext ??= stream.getAuthContext()),
+  }
   let count = 0
   return async ({ method: path, request: bytes }) => {
+    // The opening of the stream has been counted as a request, so it pays for the first call or ping.
+    const isFirst = count++ === 0
     const service = services.get(path)
     if (service === undefined) return {}
     const { title, method, serve } = service
-    const record = new CallRecord(context, title, 'request', noHeaders)
+    // The stream may last for months, so a call joins its trace only if the caller has named one.
+    const record = outsideOfSpans(() => new CallRecord(context, title, 'request', metadata))
     const run = async (): Promise<Uint8Array> => {
-      // The opening of the stream has been counted as a request, so it pays for the first call.
-      const call = count++ === 0 ? opening : await beginCall(context, stream)
+      const call = isFirst ? opening : await beginCall(context, caller)
       const message = new ReceivedMessage(method, bytes, context.config.limits.messageBytesMax)
       const keepsOrder = context.database === undefined
-      return method.response.encode(
-        await message.use(call, (request) => serve(call.log, request, keepsOrder)),
-      )
+      const response = await message.use(call, async (request) => {
+        const result = await serve(call.log, request, keepsOrder)
+        if (
+          path === openCursor.path &&
+          (request as messages.OpenCursorRequest).pageLimit !== undefined
+        ) {
+          const opened = result as messages.OpenCursorResponse
+          const reading = { ...call, signal: opening.signal }
+          opened.page = await cursorPage(reading, request as messages.OpenCursorRequest, opened.id)
+        }
+        return result
+      })
+      return method.response.encode(response)
     }
     try {
       const response = await record.run(run)

@@ -5,6 +5,7 @@
 import {
   type Attributes,
   type Context,
+  ROOT_CONTEXT,
   type Span,
   SpanKind,
   SpanStatusCode,
@@ -54,6 +55,11 @@ export class Tracing {
       },
     }
   }
+}
+
+/** Runs work so that its spans are no children of the active one. */
+export function outsideOfSpans<Result>(work: () => Result): Result {
+  return context.with(ROOT_CONTEXT, work)
 }
 
 /**

@@ -1,0 +1,95 @@
+/** A page has the first events of a read. */
+import { type BlockRange, topicsOfCursor } from '@goethe/core/internal'
+import {
+  type ReadPage,
+  eventLogMethods,
+  isPeriodRequest,
+  messages,
+  notEmpty,
+  positionToMessage,
+  readTopicsFromMessage,
+  selectorToMessage,
+} from '@goethe/protocol'
+import type { StreamCall } from './grpc-stream.js'
+import { asBlocks } from './read-blocks.js'
+import { bytesIn, eventsIn, highestIdIn, readOptions } from './read-service.js'
+import { sentRanges } from './sent-ranges.js'
+import { continuityOf } from '../store/read-continuity.js'
+
+/** A page ends with the first block that makes it this large. */
+const pageBytes = 64 * 1024
+
+export const nothingRead: ReadPage['read'] = { ranges: [], beganAfter: undefined }
+
+type PageRequest = Pick<messages.PageRequest, 'number' | 'read' | 'load'>
+
+/** Returns the field `page` of OpenCursorResponse. */
+export async function cursorPage(
+  call: StreamCall,
+  { topic, match, pageLimit }: messages.OpenCursorRequest,
+  after: bigint,
+): Promise<Uint8Array> {
+  const read: messages.ReadRequest = {
+    $typeName: 'goethe.v1.ReadRequest',
+    topics: selectorToMessage(topicsOfCursor(topic)),
+    from: positionToMessage({ after }),
+    match,
+    attributes: true,
+    mergedBlocks: true,
+    keyTags: true,
+    reverse: false,
+    follow: false,
+    consistency: messages.Consistency.LOCAL,
+  }
+  if (pageLimit) read.limit = pageLimit
+  const page = await pageOf(call, { number: 0n, read, load: false })
+  return eventLogMethods.readPages.response.encode([page])
+}
+
+/** Never rejects. */
+export async function pageOf(call: StreamCall, request: PageRequest): Promise<ReadPage> {
+  try {
+    return await readPage(call, request)
+  } catch {
+    // The caller asks again with Read, which reports errors.
+    return { number: Number(request.number), read: nothingRead, more: true }
+  }
+}
+
+async function readPage(
+  { log, context, identity, signal }: StreamCall,
+  request: PageRequest,
+): Promise<ReadPage> {
+  const number = Number(request.number)
+  const read = notEmpty(request.read, 'The read')
+  context.admission.request(identity)
+  const topics = notEmpty(readTopicsFromMessage(read.topics), 'Which topics to read')
+  const options = readOptions(read, signal)
+  const reader = log.read(topics, { ...options, follow: false })
+  const ranges: BlockRange[] = []
+  // Only the events of one topic, in their order, have the shorter form.
+  const mayLoad = request.load && typeof topics === 'string' && topics !== '*' && !read.reverse
+  let bytes = 0
+  let more = false
+  for await (const some of reader.blocks()) {
+    for (const range of asBlocks(some, read.reverse)) ranges.push(...sentRanges(range, read))
+    bytes = bytesIn(ranges)
+    more = bytes >= pageBytes
+    if (more) break
+  }
+  const continuity = continuityOf(log, context, { topics, options, point: read.point })
+  if (read.point !== undefined) await continuity?.check()
+  // A decision trusts a complete page, but checks what it gets from Read.
+  if (reader.hasTornBlocks) return { number, read: nothingRead, more: true }
+  context.metrics.read('grpc', eventsIn(ranges), bytes)
+  const byTime = isPeriodRequest(read)
+  if (more || !mayLoad || ranges.length < 2) {
+    // Nothing continues or commits a complete load, so it needs no point.
+    const needsPoint = ranges.length > 0 && (more || !request.load)
+    const point =
+      needsPoint && continuity ? await continuity.pointOf(highestIdIn(ranges)) : undefined
+    return { number, read: { ranges, beganAfter: undefined, point }, more, byTime }
+  }
+  const loaded = ranges.flatMap((range) => range.events())
+  return { number, read: nothingRead, more, loaded, byTime }
+}
