@@ -164,6 +164,19 @@ export function lateError(
       details: { service, retryDelayMs },
     })
   }
+  return unknownOutcome(problem, cause)
+}
+
+/**
+ * True if each later attempt would get this refusal too: the pool has ended, the schema is gone, or it has another log
+ * or needs a newer release.
+ */
+export function isLasting({ code, cause }: GoetheError): boolean {
+  return code === 'GOETHE_CLOSED' || ['3F000', 'GT020', 'GT024'].includes(sqlStateOf(cause) ?? '')
+}
+
+/** The error for a write of which an attempt has failed without telling whether it had an effect. */
+export function unknownOutcome(problem: string, cause: unknown): GoetheError {
   return new GoetheError(
     'GOETHE_OUTCOME_UNKNOWN',
     `${problem}. The call may have taken effect; an append with an idempotency key is safe to repeat`,

@@ -23,12 +23,13 @@ export class LogIdentity {
   }
 
   /** Returns the error that each later call gets too. */
-  noteReplaced(): GoetheError {
+  noteReplaced(cause?: unknown): GoetheError {
     this.#isReplaced = true
     return new GoetheError(
       'GOETHE_INVALID_STORE',
       `Schema '${this.#schema}' no longer has the log ${this.id} that this process has opened, but another one. ` +
         'Check the address and the schema, and open the log again',
+      cause === undefined ? {} : { cause },
     )
   }
 

@@ -2,7 +2,15 @@
 import { backoffMs } from '@goethe/core/engine'
 import { quietMs } from '../limits.js'
 import { type Attempt, type Failure, type Work, attempt } from './attempt.js'
-import { isLoginFailure, isPanic, isReadOnly, lateError, refusalOf } from './failures.js'
+import {
+  isLasting,
+  isLoginFailure,
+  isPanic,
+  isReadOnly,
+  lateError,
+  refusalOf,
+  unknownOutcome,
+} from './failures.js'
 import type { TurnKind } from './pool-turns.js'
 import type { PostgresPool } from './pool.js'
 import { pause } from './within.js'
@@ -79,6 +87,9 @@ export class Retries {
       // A refusal says nothing about an earlier attempt, so only a success can settle that one.
       if (refusal !== undefined && !mayHaveHappened && !this.#hasWorkedBefore(outcome))
         throw refusal
+      // No success can follow this refusal, and `close()` would wait for the deadline too.
+      if (refusal !== undefined && isLasting(refusal))
+        throw unknownOutcome(refusal.message, refusal)
       mayHaveHappened ||= kind === 'write' && wasSent && refusal === undefined
       // The network may only have been slow, so the next attempt gets more time.
       if (gaveUp === 'silent') patienceMs *= 2
