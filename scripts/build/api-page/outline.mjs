@@ -48,7 +48,12 @@ export const variables = {
 }
 
 /** These members serve only the log's own code. */
-export const omitted = ['EventReader.mayBeTorn', 'LogEvent.attributes']
+export const omitted = [
+  'EventLogOptions.retentionNow',
+  'EventLogOptions.scheduleClock',
+  'EventReader.mayBeTorn',
+  'LogEvent.attributes',
+]
 
 /** An entry names a declaration, or one method of it. */
 export const sections = {
