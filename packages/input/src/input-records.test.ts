@@ -1,6 +1,7 @@
 import { PassThrough, Readable } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
+import type { InputError } from './input-error.js'
 import { openInput } from './input.js'
 import { type InputOptions, recordsOf } from './input-records.js'
 import { jsonObjectOf } from './json-fields.js'
@@ -14,7 +15,6 @@ describe('input in a recognised form is read', () => {
     ['no end of the last line', lines.trimEnd()],
     ['a byte order mark', `\ufeff${lines}`],
     ['UTF-16', Buffer.from(`\ufeff${lines}`, 'utf16le')],
-    ['UTF-16 without a mark', Buffer.from(lines, 'utf16le')],
     ['gzip', gzipSync(lines)],
     ['UTF-16 in gzip', gzipSync(Buffer.from(`\ufeff${lines}`, 'utf16le'))],
     ['an array on one line', '[{"a":1.0}, {"a":"ä"}]\n'],
@@ -70,28 +70,41 @@ describe('input in a recognised form is read', () => {
     expect(await next(await recordsIn(input))).toEqual(['#ff0000', '#00ff00'])
   })
 
-  test('an encoding that cannot be detected is read if it is named', async () => {
-    expect(await read(Buffer.from('Müller', 'latin1'), { encoding: 'windows-1252' })).toEqual([
-      'Müller',
-    ])
+  test.each([
+    ['windows-1252', '4dfc6c6c65722080', 'Müller €'],
+    ['euc-kr', '8c63bee7b2e1', '똠양꿍'],
+    ['big5', 'b260a4f496f5', '深水埗'],
+    ['utf-16be', 'd83dde00', '😀'],
+  ])('the encoding %s is read if it is named', async (encoding, digits, text) => {
+    for (const chunkBytes of [1, Infinity])
+      expect(await read(Buffer.from(digits, 'hex'), { encoding }, chunkBytes)).toEqual([text])
+  })
+
+  test.each([Buffer.from(lines, 'utf16le'), Buffer.from(lines, 'utf16le').swap16()])(
+    'UTF-16 without a mark is read with the encoding that its error names (%#)',
+    async (input) => {
+      const { advice } = (await read(input).catch((error: unknown) => error)) as InputError
+      const encoding = /--encoding ([\w-]+)/.exec(advice!)![1]!
+      expect(await read(input, { encoding }, 1)).toEqual(['{"a":1.0}', '{"a":"ä"}'])
+    },
+  )
+
+  test('the zero bytes that a crash leaves in a log stay in their line', async () => {
+    expect(await read('started\n\0\0\0started\n')).toEqual(['started', '\0\0\0started'])
   })
 })
 
 describe('ambiguous or damaged input is refused with the reason', () => {
   test.each([
-    [
-      'another encoding',
-      Buffer.from('a\nMüller', 'latin1'),
-      'Line 2 of standard input contains the byte 0xfc',
-    ],
+    ['another encoding', Buffer.from('a\nMüller', 'latin1'), 'standard input is not valid UTF-8'],
     [
       'half a character at the end',
       Buffer.from('aä').subarray(0, 2),
-      'Line 1 of standard input contains the byte 0xc3',
+      'standard input is not valid UTF-8',
     ],
     ['xz', Buffer.from('fd377a585a000004', 'hex'), 'is compressed (xz)'],
     ['a zip archive', Buffer.from('504b030414000000', 'hex'), 'is compressed (a zip archive)'],
-    ['UTF-32', Buffer.from('fffe000061000000', 'hex'), 'is in UTF-32'],
+    ['UTF-32', Buffer.from('fffe000061000000', 'hex'), 'as text in UTF-32 does'],
     ['UTF-16 that was cut off', Buffer.from('fffe610062', 'hex'), 'is not valid UTF-16LE'],
     ['JSON that was cut off', '{\n  "a": 1\n', 'not valid JSON from line 1 on: the input ends'],
     ['an array that was cut off', '[\n{"a":1},\n', 'not valid JSON from line 3 on: the input ends'],
@@ -100,6 +113,21 @@ describe('ambiguous or damaged input is refused with the reason', () => {
   ])('%s', async (_title, input, message) => {
     await expect(read(input)).rejects.toThrow(message)
     await expect(read(input, {}, 1)).rejects.toThrow(message)
+  })
+
+  test('an invalid byte is placed after the lines that have been read', async () => {
+    await expect(read(Buffer.from('one\ntwo\nMüller', 'latin1'), {}, 1)).rejects.toThrow(
+      'after line 2',
+    )
+  })
+
+  test.each<InputOptions>([
+    { format: 'json' },
+    { format: 'tsv' },
+    { delimiter: ';' },
+    { columns: ['a'] },
+  ])('the encoding bytes with %j', async (options) => {
+    await expect(read('[]', { encoding: 'bytes', ...options })).rejects.toThrow('only with lines')
   })
 
   test('binary lines are stored unchanged with the encoding bytes', async () => {

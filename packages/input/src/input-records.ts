@@ -73,7 +73,7 @@ export async function* recordsOf(
   onNote: OnNote,
 ): AsyncGenerator<InputRecord[]> {
   checkInputOptions(options)
-  const { format: asked = 'auto', encoding, delimiter, skipLines, columns, needsJson } = options
+  const { format: asked = 'auto', encoding, delimiter, skipLines, needsJson } = options
   const {
     skipFooter,
     comment = [],
@@ -99,11 +99,7 @@ export async function* recordsOf(
       fault: 'options',
     })
   }
-  if (
-    format === 'csv' ||
-    format === 'tsv' ||
-    (format === 'auto' && (delimiter ?? columns) !== undefined)
-  ) {
+  if (isTable(format, options)) {
     const table = options.literalQuotes ? withLiteralQuotes(body, knownDelimiter!, name) : body
     yield* tableRecordsOf(table, name, { ...options, delimiter: knownDelimiter, onNote })
     return
@@ -152,6 +148,11 @@ export function checkInputOptions(options: InputOptions): void {
     refuse('--allow-missing-array needs --array-field')
   const rival = options.arrayField === undefined ? undefined : optionWithoutJson(options)
   if (rival !== undefined) refuse(`--array-field works only with JSON, not with ${rival}`)
+  if (options.encoding === bytesEncoding && (format === 'json' || isTable(format, options))) {
+    refuse(
+      '--encoding bytes works only with lines, because tables and JSON documents are text. Pass their encoding, such as --encoding windows-1252',
+    )
+  }
   if (columns === undefined) return
   if (!['auto', 'csv', 'tsv'].includes(format)) {
     refuse(`--columns works only with tables, not with --format ${format}`)
@@ -161,6 +162,11 @@ export function checkInputOptions(options: InputOptions): void {
   }
   const repeated = columns.find((name, column) => columns.indexOf(name) !== column)
   if (repeated !== undefined) refuse(`--columns must not have the name '${repeated}' twice`)
+}
+
+function isTable(format: InputFormat, { delimiter, columns }: InputOptions): boolean {
+  if (format === 'auto') return (delimiter ?? columns) !== undefined
+  return format === 'csv' || format === 'tsv'
 }
 
 /** Returns an option which says that the input is no JSON. */

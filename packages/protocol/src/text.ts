@@ -1,5 +1,5 @@
 /**
- * Functions for text from outside: detecting its encoding, keeping the digits of its JSON, and
+ * Functions for text from outside: decoding it, keeping the digits of its JSON, and
  * converting between bytes and text. They have their own entry point because the generated messages
  * take a while to load.
  */
@@ -23,5 +23,5 @@ export {
   stringOfJson,
 } from './text/json-text.js'
 export { base64Of, onOneLine, textOf } from './text/payload-text.js'
-export { encodingBytes, encodingOf } from './text/text-encoding.js'
+export { decoderOf } from './text/text-encoding.js'
 export { envelopeProblem, envelopeProblemOfBytes } from './text/envelope.js'

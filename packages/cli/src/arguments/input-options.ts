@@ -1,5 +1,6 @@
 /** The options that say how an input is written. */
 import { bytesEncoding, inputFormats } from '@goethe/input'
+import { decoderOf } from '@goethe/protocol/text'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { repeatable } from './repeatable.js'
 
@@ -9,7 +10,7 @@ export function withInputOptions(command: Command): Command {
     new Option('--format <format>', 'format of the input').choices(inputFormats).default('auto'),
     new Option(
       '--encoding <name>',
-      'encoding such as windows-1252; bytes stores lines unchanged (default: UTF-8 or UTF-16, detected)',
+      'encoding such as windows-1252; bytes stores lines unchanged (default: UTF-8, or that of a byte order mark)',
     ).argParser(parseEncoding),
     new Option(
       '--delimiter <character>',
@@ -63,8 +64,8 @@ export function withInputOptions(command: Command): Command {
 
 /** Explains these options in the help of commands that have them. */
 export const inputHelp = `Input:
-  goethe unpacks gzip, and Zstandard from Node.js 22.15 on. It reads UTF-8, and UTF-16 as Windows
-  writes it; --encoding names any other. --format is one of
+  goethe unpacks gzip, and Zstandard from Node.js 22.15 on. It reads UTF-8, and UTF-16 with a
+  byte order mark; --encoding names any other. --format is one of
     auto   csv or tsv if the file name ends so; json if the first line opens an object or array that
            continues on the next line, or if the input is one array of objects; otherwise lines
     lines  each line is an event, without its line ending (LF or CR LF); empty lines are skipped
@@ -98,7 +99,7 @@ function parseColumns(text: string, before: string[] = []): string[] {
 function parseEncoding(label: string): string {
   if (label === bytesEncoding) return label
   try {
-    return new TextDecoder(label).encoding
+    return decoderOf(new Uint8Array(), label).encoding
   } catch {
     throw new InvalidArgumentError(
       'It must be an encoding such as utf-8, utf-16le, windows-1252 or shift_jis, or bytes.',

@@ -7,7 +7,7 @@
 import { GoetheError } from '@goethe/core'
 import { checkJson, countJsonValues } from './json-check.js'
 import { lostNumberOfJson } from './json-text.js'
-import { decodeText, encodingOf } from './text-encoding.js'
+import { decoderOf } from './text-encoding.js'
 
 const encoder = new TextEncoder()
 
@@ -53,14 +53,22 @@ function asJson<Result>(read: (text: string) => Result, text: string, place: str
 
 /** Decodes a body and removes its byte order mark. */
 export function textOfBody(body: Uint8Array, place: string, charset?: string): string {
+  const text = decoded(body, place, charset)
+  if (text[0] !== '\0' && text[1] !== '\0') return text
+  throw invalid(
+    `${place} is not valid JSON: it has zero bytes, as UTF-16 does; send UTF-8, or add charset=utf-16le or charset=utf-16be to its content type`,
+  )
+}
+
+function decoded(body: Uint8Array, place: string, charset: string | undefined): string {
   try {
-    return decodeText(body, charset)
+    return decoderOf(body, charset).decode(body)
   } catch (cause) {
     const encoding = charset ?? 'utf-8'
     throw cause instanceof RangeError
       ? invalid(`${place} is in an unknown charset (${encoding.slice(0, 60)}); send UTF-8`, cause)
       : invalid(
-          `${place} is not valid JSON: it contains bytes that are not ${encoding.toUpperCase()}`,
+          `${place} is not valid JSON: it contains bytes that are not ${encoding.toUpperCase()}; send UTF-8, or name the charset in its content type`,
           cause,
         )
   }
@@ -68,9 +76,10 @@ export function textOfBody(body: Uint8Array, place: string, charset?: string): s
 
 /** Returns a JSON body unchanged, unless it has a byte order mark or another encoding than UTF-8. */
 export function utf8OfBody(body: Uint8Array, charset: string | undefined): Uint8Array {
-  const { encoding, markBytes } = encodingOf(body)
-  const isUtf8 = encoding === 'utf-8' && (charset === undefined || /^utf-?8$/.test(charset))
-  return isUtf8 && markBytes === 0 ? body : encoder.encode(textOfBody(body, 'The body', charset))
+  // JSON begins with ASCII, so any other first byte may belong to a mark.
+  const isPlain = body.subarray(0, 2).every((byte) => byte > 0 && byte < 0xef)
+  const isUtf8 = charset === undefined || /^utf-?8$/.test(charset)
+  return isUtf8 && isPlain ? body : encoder.encode(textOfBody(body, 'The body', charset))
 }
 
 function invalid(message: string, cause?: unknown): GoetheError {
