@@ -111,9 +111,9 @@ test('paths keep all digits, and a missing value is an empty cell', async () => 
   ])
 })
 
-test('formulas stay text unless a program asks for them, and numbers stay numbers', async () => {
-  const formulas = ['=1+1', '+A1', '-1+1', '@A1', ' =1', '＝1']
-  const plain = ['-12.5', '+3', '-1e-7', 'a=1']
+test('formulas and phone numbers stay text unless a program asks for them, and numbers stay numbers', async () => {
+  const formulas = ['=1+1', '+A1', '-1+1', '@A1', ' =1', '＝1', '+12025550123', '+1.202.555.0123']
+  const plain = ['-12.5', '+3', '+1234567', '+12.345.678', '-12025550123', '-1e-7', 'a=1']
   const quoted = ['-12,5', 'a;=1', 'a\t=1', 'a\r=1', 'a\n=1', '']
   await store(...[...formulas, ...plain, ...quoted].map((payload) => ({ payload })))
   const tableWith = (first: string[]) =>

@@ -26,7 +26,7 @@ export function csvPrinter(
     ...(fields.length === 1 && { quoted_empty: true }),
   }
   const escape = (cell: string): string => {
-    const text = escapeFormulas && isFormula(cell) ? `'${cell}` : cell
+    const text = escapeFormulas && needsMark(cell) ? `'${cell}` : cell
     return isTerminal ? escapeControls(text) : text
   }
   const header = [fields]
@@ -43,8 +43,10 @@ export function csvPrinter(
 /** A spreadsheet may drop leading space, and may accept the full-width forms of the signs. */
 const formulaStart = /^[\s\u0000-\u001f]*[=+\-@＝＋－＠]/
 const plainNumber = /^ *[+-][.,]?\d[\d.,]*(e[+-]?\d+)? *$/i
+/** As a number, +12025550123 would lose its sign. Dots that separate no thousands also show a phone number. */
+const phoneNumber = /^ *\+(\d{8,}|\d+\.(\d+\.)+(\d\d?|\d{4,})) *$/
 
 /** The option `escape_formulas` of csv-stringify would also turn negative numbers into text. */
-function isFormula(cell: string): boolean {
-  return formulaStart.test(cell) && !plainNumber.test(cell)
+function needsMark(cell: string): boolean {
+  return formulaStart.test(cell) && (!plainNumber.test(cell) || phoneNumber.test(cell))
 }
