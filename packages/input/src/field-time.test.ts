@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { type EventOptions, EventParser } from './event-parser.js'
-import { timeOfField } from './field-time.js'
+import { FieldTimes } from './field-time.js'
+
+const timeOfField = (value: unknown) => new FieldTimes(() => undefined).of(value)
 
 test.each([
   ['2019-05-05T15:21:34Z', 1_557_069_694_000_000_000n],
@@ -19,6 +21,12 @@ test.each([
   [1_557_069_694_123, 1_557_069_694_123_000_000n],
   [1_557_069_694_123_456, 1_557_069_694_123_456_000n],
   ['1557069694123456789', 1_557_069_694_123_456_789n],
+  ['1.6481466e+09', 1_648_146_600_000_000_000n],
+  ['1.64814660025E9', 1_648_146_600_250_000_000n],
+  ['1.557069694123456789e18', 1_557_069_694_123_456_789n],
+  ['2.5e-05', 25_000n],
+  [946_684_800_000, 946_684_800_000_000_000n],
+  [946_684_800_000_000_000n, 946_684_800_000_000_000n],
 ])('%s is a time', (value, nanoseconds) => {
   expect(timeOfField(value)).toEqual({ value: nanoseconds })
 })
@@ -36,6 +44,8 @@ test.each([
   20190503,
   '201905031230.5',
   '2555-01-01',
+  '1.64815E+12',
+  '1.2345678e99',
   -1,
   -1n,
   NaN,
@@ -71,6 +81,16 @@ describe.each<EventOptions>([{ timeField: 'time' }, { format: 'events' }])('with
       times: [500_000_000n, 2_026_500_000_000n, 46_083_000_000_000n],
       notes: [expect.stringContaining('gets the time 1970-01-01T00:00:00.500Z')],
     })
+  })
+
+  test.each([
+    ['946684800000', '991231120000', 991_231_120_000_000_000n],
+    ['946684800000000000', '630000000000000000', 630_000_000_000_000_000n],
+    ['1648146601', '1.7e+09', 1_700_000_000_000_000_000n],
+  ])('after %s, %s is a UNIX time too', (first, second, time) => {
+    expect(importTimes(first, second).times[1]).toBe(time)
+    for (const other of ['0', '000000000000', '9223372036854775807'])
+      expect(() => importTimes(other, second)).toThrow('should be')
   })
 
   test('dates and usual UNIX times need no note', () => {

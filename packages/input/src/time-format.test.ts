@@ -27,6 +27,15 @@ describe('a format', () => {
     ['%Y年%m月%d日', '2024年3月4日', '2024-03-04T00:00'],
     ['%b %Y', 'Mar 2024', '2024-03-01T00:00'],
     ['%Y', '2024', '2024-01-01T00:00'],
+    ['%F %T.%f %Z', '2024-06-03 10:00:00.250 CEST', '2024-06-03T08:00:00.250'],
+    ['%a %h %e %T %Z %Y', 'Mon Mar  4 09:05:07 ACDT 2024', '2024-03-03T22:35:07'],
+    ['%F %T %z %Z', '2024-03-04 09:05:07 +0800 CST', '2024-03-04T01:05:07'],
+    ['%D %R %Z', '03/24/23 09:05 +03', '2023-03-24T06:05'],
+    ['%y%m%d%H%M%S', '230324183000', '2023-03-24T18:30'],
+    ['%y%m%d%H%M%S%f', '230324183000250', '2023-03-24T18:30:00.250'],
+    ['filetime', '133241562000000000', '2023-03-24T18:30'],
+    ['ticks', '638152794000000000', '2023-03-24T18:30'],
+    ['unix-ms', '991231120000', '2001-05-30T13:58:40'],
   ])('%s reads %j, and a refusal proposes one that does', (timeFormat, text, time) => {
     expect(read(text, { timeFormat })).toContain(time)
     const proposed = [
@@ -35,6 +44,17 @@ describe('a format', () => {
         .matchAll(/--time-format '(.*?)'/g),
     ]
     expect(proposed.map(([, one]) => read(text, { timeFormat: one! })).join()).toContain(time)
+  })
+
+  test.each([
+    ['%Y %j %H%M', '2024 60 1830', '2024-02-29T18:30'],
+    ['%Y%j', '2024366', '2024-12-31'],
+    ['%s', '20240304', '1970-08-23'],
+    ['%s', '1.7E+09', '2023-11-14T22:13:20'],
+    ['%F %T +00:00', '2024-03-04 09:05:07 +00:00', '2024-03-04T09:05:07'],
+    ['%F %T GMT', '2024-03-04 09:05:07 GMT', '2024-03-04T09:05:07'],
+  ])('%s reads %j', (timeFormat, text, time) => {
+    expect(read(text, { timeFormat })).toContain(time)
   })
 
   test('keeps nanoseconds, and reads a percent sign', () => {
@@ -53,6 +73,12 @@ describe('a format', () => {
     ['%d/%m/%Y', '24/03/2022 10:00'],
     ['%d/%m/%Y', '1700000000'],
     ['%Y%m%d', '2024111'],
+    ['%Y %j', '2023 366'],
+    ['%Y %j', '2023 0'],
+    ['%Y%j%H', '20246012'],
+    ['%F %R %Z', '2024-03-04 09:05 CST'],
+    ['%F %R %Z', '2024-03-04 09:05 XYZT'],
+    ['unix-s', '2024-03-04'],
     ['%d/%m/%Y %H:%M', '24/03/2022 24:00'],
     ['%d/%m/%Y %I:%M %p', '24/03/2022 13:00 AM'],
     ['%a %d/%m/%Y', 'Fri 24/03/2022'],
@@ -66,7 +92,10 @@ describe('a format', () => {
     ['%d.%m.%Y %H:%m', 'has the month twice'],
     ['%d.%m.%Y %I:%M', 'both %I and %p'],
     ['%d.%m.%Y %H:%M %p', 'both %I and %p'],
-    ['%Y %Z', 'unknown directive %Z'],
+    ['%Y %U', 'unknown directive %U'],
+    ['%Y %m %j', 'has the month twice'],
+    ['%F %T CEST', 'has the zone CEST as fixed text'],
+    ['%F %T +02:00', 'has the zone +02:00 as fixed text'],
   ])('%s is refused', (timeFormat, message) => {
     expect(() => timesWith({ timeFormat })).toThrow(message)
   })
@@ -80,7 +109,6 @@ describe('a format', () => {
     expect(timesWith().adviceOn('04/03/2024')).toContain(
       "'%d/%m/%Y' if it means 4 March 2024 (day first), or --time-format '%m/%d/%Y' if it means 3 April 2024",
     )
-    expect(timesWith().adviceOn('2024-03-04 12:00 CET')).toContain('takes CET as fixed text')
     for (const date of ['4. Mär 2024', '04-OKT-2024']) {
       expect(timesWith().adviceOn(date)).not.toContain('if it means')
     }
@@ -111,6 +139,23 @@ describe('a zone', () => {
     expect(read(text, times)).toContain(time)
     read(text, times)
     expect(times.notes).toEqual(note ? [expect.stringMatching(`^2 rows .* ${note}`)] : [])
+  })
+
+  test.each([
+    ['Europe/Berlin', '%F %R %Z', '2024-10-27 02:30 CEST', '2024-10-27T00:30'],
+    ['Europe/Berlin', '%F %R %Z', '2024-10-27 02:30 CET', '2024-10-27T01:30'],
+    ['Europe/Berlin', '%F %R %Z', '2024-07-01 12:00 UTC', '2024-07-01T12:00'],
+    ['Europe/Berlin', '%F %R %Z', '2024-07-01 12:00 CET', 'did not show CET'],
+    ['Europe/Berlin', '%F %R %Z', '2024-07-01 12:00 EDT', 'did not show EDT'],
+    ['Europe/Berlin', '%F %R CET', '2024-07-01 12:00 CET', '2024-07-01T10:00'],
+    ['Asia/Shanghai', '%F %R %Z', '2024-01-01 12:00 CST', '2024-01-01T04:00'],
+    ['America/Chicago', '%F %R %Z', '2024-01-01 12:00 CST', '2024-01-01T18:00'],
+    ['Europe/Moscow', '%F %R %Z', '2012-01-01 12:00 MSK', '2012-01-01T08:00'],
+    ['Europe/Berlin', 'ticks', '638152794000000000', '2023-03-24T17:30'],
+    ['Europe/Berlin', 'filetime', '133241562000000000', '2023-03-24T18:30'],
+    ['Europe/Berlin', 'unix-s', '1e99', 'from 1970 to 2554'],
+  ])('%s with %s reads %s', (timeZone, timeFormat, text, time) => {
+    expect(read(text, { timeZone, timeFormat })).toContain(time)
   })
 
   test.each(['Europe/Dublin', 'America/St_Johns', 'Pacific/Auckland'])(

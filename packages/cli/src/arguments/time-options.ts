@@ -31,8 +31,10 @@ export function withTimeOptions(command: Command): Command {
 /** Explains these options in the help of commands that have them. */
 export const timeHelp = `A time is a date such as 2022-03-24 18:30, or a UNIX time whose size shows whether it is in s, ms,
 µs or ns. Describe any other form with --time-format. A space joins two fields of --time-field.
-  %Y 2022   %y 22 (up to 68 means 20xx)   %m 03   %b Mar   %B March   %d or %e 24   %a Thu   %A Thursday
-  %H 18   %I 06 with %p PM   %M 30   %S 59   %f decimals of the second   %z +01:00 or Z   %% %
+  %Y 2022   %y 22 (up to 68 means 20xx)   %m 03   %b Mar   %B March   %d or %e 24   %j 083   %a Thu   %A Thursday
+  %H 18   %I 06 with %p PM   %M 30   %S 59   %f decimals of the second   %z +01:00 or Z   %Z CET   %% %
+  %F is %Y-%m-%d, and %T is %H:%M:%S
+  for numbers: unix-s, unix-ms, unix-us, unix-ns, filetime (Windows) or ticks (.NET)
 Leading zeros are optional between separators. With --time-zone, a time that the clocks skip moves
 ahead. A time that they show twice means the earlier instant, unless you pass --repeated-hour:
   order   the second pass of the hour begins where the time goes back; rows may share a time
