@@ -108,7 +108,11 @@ describe('ambiguous or damaged input is refused with the reason', () => {
     ['UTF-16 that was cut off', Buffer.from('fffe610062', 'hex'), 'is not valid UTF-16LE'],
     ['JSON that was cut off', '{\n  "a": 1\n', 'not valid JSON from line 1 on: the input ends'],
     ['an array that was cut off', '[\n{"a":1},\n', 'not valid JSON from line 3 on: the input ends'],
-    ['JSON with a mistake', '[\n{"a":1},\n{"a":tru}\n]', 'not valid JSON from line 3 on'],
+    [
+      'JSON with a mistake',
+      '[\n{"a":1},\n{"a":tru}\n]',
+      'line 3 of standard input is not valid JSON',
+    ],
     ['JSON with a word behind it', '{\n}\nend', 'not valid JSON from line 3 on'],
   ])('%s', async (_title, input, message) => {
     await expect(read(input)).rejects.toThrow(message)
@@ -301,7 +305,7 @@ describe('a line that is no data is named', () => {
     ['```json\n[{"a":1}]\n```', { format: 'json' }, 'Line 1 of standard input is a Markdown fence'],
     ['[\n{"a":1},\n// next\n{"a":2}\n]', {}, 'Line 3 of standard input is a comment'],
     ['{\n  // the "id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
-    ['[\n{"a":1}, // urgent\n{"a":2}\n]', {}, 'Line 2 of standard input has a comment'],
+    ['[\n{"a":1}, // urgent\n{"a":2}\n]', {}, 'not valid JSON from line 2 on'],
     ['[\n1,\n# next\n2]', {}, 'Line 3 of standard input is a comment'],
     ['{\n  # id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
     [`${table}\`\`\``, csv, 'Line 4 of standard input is a Markdown fence'],

@@ -3,7 +3,6 @@
  * written: its compression, its encoding, and whether it has lines, JSON documents or a table.
  */
 import { isJson } from '@goethe/protocol/text'
-import { arrayRecordsOf } from './array-records.js'
 import { withoutComments } from './comment-lines.js'
 import { withoutLastLines } from './footer-lines.js'
 import type { Input } from './input.js'
@@ -74,15 +73,7 @@ export async function* recordsOf(
 ): AsyncGenerator<InputRecord[]> {
   checkInputOptions(options)
   const { format: asked = 'auto', encoding, delimiter, skipLines, needsJson } = options
-  const {
-    skipFooter,
-    comment = [],
-    arrayField,
-    allowMissingArray = false,
-    followsRecords = false,
-    recordBytesMax,
-    onLargeValue,
-  } = options
+  const { skipFooter, comment = [], arrayField } = options
   const { name } = input
   const isNamed = asked === 'auto' && encoding !== bytesEncoding && arrayField === undefined
   const format = isNamed ? formatOfName(name) : asked
@@ -91,7 +82,7 @@ export async function* recordsOf(
   const body = skipFooter ? withoutLastLines(skipFooter, rest, name, onNote) : rest
   const mayBeLong = needsJson || format === 'events' || options.skipBadRows
   const bytesMax = mayBeLong ? describingBytesMax : lineBytesMax
-  const textOptions = { name, linesBefore: skipLines ?? 0, bytesMax, recordBytesMax, onLargeValue }
+  const textOptions = { ...options, name, linesBefore: skipLines ?? 0, bytesMax, onNote }
   const knownDelimiter = delimiter ?? (format === 'tsv' ? '\t' : undefined)
   if (options.literalQuotes && knownDelimiter === undefined) {
     throw new InputError('--literal-quotes needs the delimiter of a table', {
@@ -105,14 +96,7 @@ export async function* recordsOf(
     return
   }
   const text = comment.length > 0 ? withoutComments(body, comment) : body
-  if (arrayField !== undefined) {
-    yield* arrayRecordsOf(text, arrayField, {
-      ...textOptions,
-      allowMissingArray,
-      followsRecords,
-      onNote,
-    })
-  } else if (format === 'json') {
+  if (arrayField !== undefined || format === 'json') {
     yield* jsonRecordsOf(text, textOptions)
   } else if (format === 'lines' || encoding === bytesEncoding) {
     yield* lineRecordsOf(text, textOptions)

@@ -27,7 +27,6 @@ export function isTooDeep(bytes: Uint8Array): boolean {
   const start = bytes.findIndex((byte) => byte > 0x20)
   if (bytes[start] !== 0x5b && bytes[start] !== 0x7b) return false
   const value = new JsonValueEnd()
-  for (let at = start; at < bytes.length && !value.isAt(bytes[at]!); at++)
-    if (value.depth > jsonDepthMax) return true
-  return false
+  value.find(bytes, start)
+  return value.levels > jsonDepthMax
 }

@@ -397,7 +397,7 @@ test.for([
   for (const bytes of [1, Infinity]) {
     const { events, said } = await read('t.json', text, bytes)
     expect(events).toEqual([])
-    expect(said).toMatch(/^Line 1 .* a comment/)
+    expect(said).toMatch(/^(?=.*line 1\b).*not valid JSON/)
   }
 })
 

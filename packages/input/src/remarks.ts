@@ -20,7 +20,7 @@ const blockEnds = [
 
 /** The beginnings of remarks, by their first byte. Between the values of JSON, that byte tells a remark. */
 export const remarkStarts: ReadonlyMap<number, string> = new Map(
-  ['```', '~~~', '#', '//', '<!--'].map((start) => [start.charCodeAt(0), start]),
+  ['```', '~~~', '#', '//', '--', '<!--'].map((start) => [start.charCodeAt(0), start]),
 )
 
 /** The bytes with which a remark begins: ` ~ # / - < */

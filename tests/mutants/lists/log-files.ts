@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a document without the named array is passed over',
     promise,
-    file: 'packages/input/src/array-records.ts',
+    file: 'packages/input/src/json-records.ts',
     before: 'line: this.#line, hasArray: false',
     after: 'line: this.#line, hasArray: this.#document.hasArray',
     tests: parts,
