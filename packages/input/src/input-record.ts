@@ -12,6 +12,9 @@ export interface InputRecord {
   readonly json?: { text: string; value: Readonly<Record<string, string>> } | undefined
 }
 
+/** A line or a row that cannot become an event. */
+export type BadRow = Partial<Pick<InputRecord, 'payload' | 'row'>>
+
 /** A row as its table has it, so that a caller can set it aside. */
 export interface WrittenRow {
   /** The same object for all rows of a table. */

@@ -14,6 +14,7 @@ describe('input in a recognised form is read', () => {
     ['CR LF and an empty last line', '{"a":1.0}\r\n{"a":"ä"}\r\n\r\n'],
     ['no end of the last line', lines.trimEnd()],
     ['a byte order mark', `\ufeff${lines}`],
+    ['one in each line, as cat joins files', lines.replaceAll('{', '\ufeff{')],
     ['UTF-16', Buffer.from(`\ufeff${lines}`, 'utf16le')],
     ['gzip', gzipSync(lines)],
     ['UTF-16 in gzip', gzipSync(Buffer.from(`\ufeff${lines}`, 'utf16le'))],
@@ -46,13 +47,13 @@ describe('input in a recognised form is read', () => {
     expect(await read('[]')).toEqual([])
   })
 
-  test('invalid JSON among JSON lines is reported', async () => {
+  test.each([
+    ['{"a":1}\nError: failed\n  at main\n{ a: 1 }', 'Line 2 of standard input is not JSON'],
+    ['started\n{"a":\n{\n"a":3\n}', 'Line 2 of standard input starts like JSON but is not valid'],
+  ])('a program may print text and JSON: %j', async (input, note) => {
     const notes: string[] = []
-    const input = '{"a":1}\n{"a":2},\n{"a":NaN}\n{\n"a":3\n}\n{ text }'
     expect(await read(input, {}, undefined, notes)).toEqual(input.split('\n'))
-    expect(notes).toEqual([
-      'Line 2 of standard input starts like JSON but is not valid. Such lines are stored as text\n',
-    ])
+    expect(notes).toEqual([expect.stringContaining(note)])
   })
 
   test('a line is available before the next one arrives', async () => {
@@ -113,6 +114,12 @@ describe('ambiguous or damaged input is refused with the reason', () => {
       '[\n{"a":1},\n{"a":tru}\n]',
       'line 3 of standard input is not valid JSON',
     ],
+    [
+      'a line that was cut off',
+      '{"a":1}\n{"a":"Ste\n{"a":3}',
+      'Line 2 of standard input is not valid JSON',
+    ],
+    ['a first line with NaN', '{"a":NaN}\n{"a":2}', 'Line 1 of standard input is not valid JSON'],
     ['JSON with a word behind it', '{\n}\nend', 'not valid JSON from line 3 on'],
   ])('%s', async (_title, input, message) => {
     await expect(read(input)).rejects.toThrow(message)
@@ -132,6 +139,16 @@ describe('ambiguous or damaged input is refused with the reason', () => {
     { columns: ['a'] },
   ])('the encoding bytes with %j', async (options) => {
     await expect(read('[]', { encoding: 'bytes', ...options })).rejects.toThrow('only with lines')
+  })
+
+  test('the rest of a broken line of JSON is a bad row too', async () => {
+    const bad: string[] = []
+    const onBadRow: InputOptions['onBadRow'] = (_, { payload }) => void bad.push(String(payload))
+    expect(await read('{"a":1}\n{"a":"Ste\nlla"}\n{"a":3}', { onBadRow })).toEqual([
+      '{"a":1}',
+      '{"a":3}',
+    ])
+    expect(bad).toEqual(['{"a":"Ste', 'lla"}'])
   })
 
   test('binary lines are stored unchanged with the encoding bytes', async () => {
@@ -219,18 +236,8 @@ describe('a line that is no data is named', () => {
   const table = 'item,cents\nFaust,5\nEgmont,7\n'
 
   test.each<[string, InputOptions, number, string | string[]]>([
-    [
-      '```json\n{"a":1}\n```',
-      {},
-      3,
-      ['Line 1 of standard input looks like a Markdown fence', 'events: 1'],
-    ],
-    [
-      '{"a":1}\n// next\n# last',
-      {},
-      3,
-      ['Line 2 of standard input looks like a comment', 'events: 1'],
-    ],
+    ['```json\n{"a":1}\n```', {}, 3, 'Line 1 of standard input looks like a Markdown fence'],
+    ['{"a":1}\n// next\n# last', {}, 3, 'Line 2 of standard input looks like a comment'],
     ['{"a":1}\n\ufeff# next file', {}, 2, 'Line 2 of standard input looks like a comment'],
     [
       `\`\`\`csv\n${table}`,

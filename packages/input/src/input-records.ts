@@ -2,21 +2,19 @@
  * Splits an input into the parts that become events. Only this module recognises how an input is
  * written: its compression, its encoding, and whether it has lines, JSON documents or a table.
  */
-import { isJson } from '@goethe/protocol/text'
 import { withoutComments } from './comment-lines.js'
 import { withoutLastLines } from './footer-lines.js'
 import type { Input } from './input.js'
-import { type InputFormat, formatOfName, opensJsonLines, recognizeText } from './input-format.js'
+import { type InputFormat, formatOfName } from './input-format.js'
 import { withoutFragments } from './json-fragments.js'
-import type { InputRecord, WrittenRow } from './input-record.js'
+import type { BadRow, InputRecord } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { InputError } from './input-error.js'
-import { isTooDeep } from './json-depth.js'
+import { withoutBrokenJson } from './json-lines.js'
 import { linesOf } from './lines.js'
 import { withLiteralQuotes } from './literal-quotes.js'
 import { withoutFirstLines } from './skipped-lines.js'
-import { beginsLikeRemark } from './remarks.js'
-import { StoredRemarks } from './stored-remarks.js'
+import { recognizeText } from './recognized-text.js'
 import { tableRecordsOf } from './table-records.js'
 import { type TextOptions, describingBytesMax, lineBytesMax } from './text-options.js'
 import { bytesEncoding, utf8TextOf } from './utf8-text.js'
@@ -44,8 +42,8 @@ export interface InputOptions {
   allowShortRows?: boolean
   /** Takes quotation marks in a table as ordinary characters. Default: they quote values, as in CSV. */
   literalQuotes?: boolean
-  /** Gets the error of each row that does not fit its table, and lets the reading continue. Default: it throws. */
-  onBadRow?: ((error: InputError, row?: WrittenRow) => void) | undefined
+  /** Gets the error of each row that does not fit its table and of each broken line of JSON, and lets the reading continue. Default: it throws. */
+  onBadRow?: ((error: InputError, row: BadRow) => void) | undefined
   /** True if the caller refuses a line that is not JSON, so that no note may say that it is stored. */
   needsJson?: boolean
   /**
@@ -102,14 +100,11 @@ export async function* recordsOf(
     yield* lineRecordsOf(text, textOptions)
   } else {
     const { all, format: found, note } = await recognizeText(text, input)
-    if (format === 'events') {
-      yield* found === 'json' ? jsonRecordsOf(all, textOptions) : lineRecordsOf(all, textOptions)
-      return
-    }
-    if (note !== undefined) await onNote(note)
+    if (note !== undefined && format !== 'events') await onNote(note)
+    const lines = lineRecordsOf(all, textOptions, withoutMark)
     if (found === 'json') yield* jsonRecordsOf(all, textOptions)
-    else if (needsJson) yield* lineRecordsOf(all, textOptions)
-    else yield* withoutSilence(withoutFragments(lineRecordsOf(all, textOptions)), name, onNote)
+    else if (needsJson || format === 'events') yield* lines
+    else yield* withoutBrokenJson(withoutFragments(lines), textOptions)
   }
 }
 
@@ -165,71 +160,26 @@ function optionWithoutJson(options: InputOptions): string | undefined {
 async function* lineRecordsOf(
   text: AsyncIterable<Uint8Array>,
   options: TextOptions,
+  payloadOf = (line: Uint8Array): Uint8Array => line,
 ): AsyncGenerator<InputRecord[]> {
   const { name } = options
   let number = options.linesBefore
   for await (const lines of linesOf(text, options)) {
     const records: InputRecord[] = []
-    for (const payload of lines) {
+    for (const line of lines) {
       number++
+      const payload = payloadOf(line)
       if (!isBlank(payload)) records.push({ payload, place: `Line ${number} of ${name}` })
     }
     yield records
   }
 }
 
-/** Reports the remarks and the first line that looks like invalid JSON, because they are stored as text. */
-async function* withoutSilence(
-  lines: AsyncIterable<InputRecord[]>,
-  name: string,
-  say: OnNote,
-): AsyncGenerator<InputRecord[]> {
-  let isTold = false
-  let hasJson = false
-  const notes: string[] = []
-  const remarks = new StoredRemarks((remark, place) => {
-    notes.push(
-      `${place} looks like ${remark}. Such lines are stored as text, like all others, unless --comment names their prefix`,
-    )
-  })
-  try {
-    for await (const records of lines) {
-      for (const { payload, place } of records) {
-        // A line such as `#note` is a comment only beside JSON.
-        hasJson ||= payload.find((byte) => !isBlankByte(byte) && byte !== 0x5b) === 0x7b
-        if (hasJson) remarks.takeOtherData()
-        if (beginsLikeRemark(payload)) remarks.take(String(payload), place)
-      }
-      for (const note of notes.splice(0)) await say(note)
-      const wrong = isTold ? undefined : records.find(isWrongJson)
-      if (wrong !== undefined) {
-        isTold = true
-        await say(`${wrong.place} starts like JSON but is not valid. Such lines are stored as text`)
-      }
-      yield records
-    }
-  } finally {
-    for (const note of remarks.summary(name)) await say(note)
-  }
-}
-
-/** `{`, `[`, and the first byte of a byte order mark, which `cat` leaves between files. */
-const jsonFirstBytes = new Set([0x7b, 0x5b, 0xef])
-
-function isWrongJson({ payload }: InputRecord): boolean {
-  const first = payload.find((byte) => !isBlankByte(byte))!
-  if (!jsonFirstBytes.has(first) || payload.length > lineBytesMax || isTooDeep(payload))
-    return false
-  // Only `{"a"` or `[{"a"` looks like JSON. Other text in brackets is no mistake.
-  const line = String(payload)
-  if (/^\s*(\[\s*)?\{\s*("|$)/.test(line)) return !isJson(line)
-  return first === 0x5b && opensJsonLines(payload)
+/** `cat` leaves a byte order mark between files. */
+function withoutMark(line: Uint8Array): Uint8Array {
+  return line[0] === 0xef && line[1] === 0xbb && line[2] === 0xbf ? line.subarray(3) : line
 }
 
 function isBlank(line: Uint8Array): boolean {
-  return line.every(isBlankByte)
-}
-
-function isBlankByte(byte: number): boolean {
-  return byte === 0x20 || byte === 0x09 || byte === 0x0d
+  return line.every((byte) => byte === 0x20 || byte === 0x09 || byte === 0x0d)
 }

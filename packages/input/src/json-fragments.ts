@@ -1,6 +1,6 @@
 /** Keeps the lines of a JSON document from becoming events because a remark hid its beginning. */
 import { InputError } from './input-error.js'
-import { missingBracketsOf, opensJsonLines } from './input-format.js'
+import { missingBracketsOf, opensJsonLines } from './recognized-text.js'
 import type { InputRecord } from './input-record.js'
 import { beginsLikeRemark, possibleRemarkOf } from './remarks.js'
 

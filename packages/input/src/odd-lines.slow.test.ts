@@ -366,12 +366,21 @@ test('a doubled mark counts as one, also if text follows the quoted part', async
   expect(JSON.parse(events[0]!)).toEqual({ a: 'x', b: '"a "b" c" d' })
 })
 
-test.each(['[{"a":1},]', '[{"a":1}] // all', '[{"a":1},{"a', '{}\n\ufeff{"a":1}'])(
-  '%j gets a note as invalid JSON',
-  async (text) => {
-    expect((await read('t.json', text, 7)).said).toContain('starts like JSON but is not valid')
-  },
-)
+test.each([
+  '[{"a":1},]',
+  '[{"a":1}] // all',
+  '[{"a":1},{"a',
+  'lla"}\n{"a":1}',
+  'Here it is:\n[\n{"a":1}\n]',
+])('a file that is named as JSON stops at %j', async (text) => {
+  for (const name of ['t.json', 't.jsonl', 't.ndjson.gz']) {
+    expect(await read(name, text, 7)).toEqual({
+      events: [],
+      said: `Line 1 of ${name} is not valid JSON`,
+      hasStopped: true,
+    })
+  }
+})
 
 test('totals count also behind the rows that show what is usual', async () => {
   const { said } = await read('t.csv', `a,b\n${`${'x,1\n'.repeat(9)},9\n`.repeat(200)}`, 4096)
@@ -401,7 +410,7 @@ test.for([
   }
 })
 
-test.for(['[ # 1] started', '[//host/a] open', '[####   ', '[#|INFO|', '{"a":1} // {'])(
+test.for(['[ # 1] started', '[//host/a] open', '[####   ', '[#|INFO|', '{a:1} // {'])(
   '%j begins no JSON of several lines',
   async (line) => {
     expect((await read('t', `${line}\nnext\n`, Infinity)).events).toEqual([line, 'next'])

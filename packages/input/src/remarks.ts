@@ -26,9 +26,6 @@ export const remarkStarts: ReadonlyMap<number, string> = new Map(
 /** The bytes with which a remark begins: ` ~ # / - < */
 const firstBytes = new Set(Buffer.from('`~#/-<'))
 
-/** The first bytes of rare white space, such as the byte order mark that `cat` leaves between files. */
-const rareSpaceBytes = new Set([0x0b, 0x0c, 0x0d, 0xc2, 0xe1, 0xe2, 0xe3, 0xef])
-
 /** For a line that may also be data, such as `#ff0000`. */
 export function remarkOf(line: string): Remark | undefined {
   if (fence.test(line)) return 'a Markdown fence'
@@ -42,8 +39,7 @@ export function possibleRemarkOf(line: string): Remark | undefined {
 
 /** Whether a line may be a remark. This is fast for all other lines. */
 export function beginsLikeRemark(line: Uint8Array): boolean {
-  const first = line.find((byte) => byte !== 0x20 && byte !== 0x09) ?? 0
-  return firstBytes.has(first) || rareSpaceBytes.has(first)
+  return firstBytes.has(line.find((byte) => byte > 0x20) ?? 0)
 }
 
 /** Returns the part of a line of JSON before a comment, such as `{ ` for `{ // orders`. */

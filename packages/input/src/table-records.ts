@@ -4,7 +4,7 @@
  */
 import { CsvError } from 'csv-parse/sync'
 import { columnNamesOf, skipAdvice } from './column-names.js'
-import type { InputRecord, WrittenRow, WrittenTable } from './input-record.js'
+import type { BadRow, InputRecord, WrittenRow, WrittenTable } from './input-record.js'
 import type { TableShape } from './table-delimiter.js'
 import { indexNamesOf, isBlank, leadingCellOf, whyNoHeader } from './table-header.js'
 import { type LayoutOptions, type TableLayout, layoutOf } from './table-layout.js'
@@ -27,7 +27,7 @@ import { TotalsRow } from './totals-row.js'
 
 interface TableOptions extends LayoutOptions {
   /** Gets the error of a row below the header, which is then left out. */
-  onBadRow?: ((error: InputError, row: WrittenRow) => void) | undefined
+  onBadRow?: ((error: InputError, row: BadRow) => void) | undefined
   /** True if `withLiteralQuotes` has quoted the values of the source. */
   literalQuotes?: boolean | undefined
   /** True if the caller may leave out a row that the table has yielded. */
@@ -59,7 +59,7 @@ export async function* tableRecordsOf(
           // The rows before a bad one count, also if they have arrived together with it.
           yield* passOn()
           if (!onBadRow || !table.hasNames || !(error instanceof InputError)) throw error
-          onBadRow(error, table.refusedRowOf(row))
+          onBadRow(error, { row: table.refusedRowOf(row) })
         }
       }
       yield* passOn()

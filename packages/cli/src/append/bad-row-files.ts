@@ -4,12 +4,10 @@
  */
 import { type Stats, fstatSync, statSync } from 'node:fs'
 import { extname } from 'node:path'
-import type { InputRecord, WrittenTable } from '@goethe/input'
+import type { BadRow, WrittenTable } from '@goethe/input'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { type OnCopy, RewrittenFile } from './rewritten-file.js'
-
-export type BadRow = Partial<Pick<InputRecord, 'payload' | 'row'>>
 
 export interface BadRowFile {
   readonly path: string

@@ -2,19 +2,18 @@
 import type { EventLogApi } from '@goethe/core'
 import { eventBytesMaxDefault } from '@goethe/core/internal'
 import {
+  type BadRow,
   type EventOptions,
   type EventParser,
   EventSorter,
   InputError,
   type InputEvent,
   type InputRecord,
-  type WrittenRow,
   openInput,
   recordsOf,
 } from '@goethe/input'
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
-import type { BadRow } from './bad-row-files.js'
 import { type LeftOutRows, checkLeftOut } from './left-out-rows.js'
 import { checkPayloadSize } from './refused-rows.js'
 import { joinedRowsAdvice, largeValueAdvice, skipAdvice, withAdvice } from './row-advice.js'
@@ -115,8 +114,7 @@ async function readFile(
     followsRecords: reading.hasRecords,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
     onLargeValue: goesOn ? onLargeValue : undefined,
-    onBadRow: (error: InputError, row?: WrittenRow) =>
-      passUnreadableRow(sink, error, { row: row! }),
+    onBadRow: (error: InputError, row: BadRow) => passUnreadableRow(sink, error, row),
   }
   const eventOf = (record: InputRecord): InputEvent | undefined => {
     try {

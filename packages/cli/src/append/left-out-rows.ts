@@ -3,11 +3,11 @@
  * continues an interrupted one leaves out the same rows.
  */
 import { formatCount, plural } from '@goethe/core/internal'
-import type { InputError, InputEvent } from '@goethe/input'
+import type { BadRow, InputError, InputEvent } from '@goethe/input'
 import { Failure } from '../output/failure.js'
 import type { Output } from '../output/output.js'
 import { escapeControls } from '../output/payload.js'
-import type { BadRow, BadRowFiles } from './bad-row-files.js'
+import type { BadRowFiles } from './bad-row-files.js'
 import type { RefusedRows } from './refused-rows.js'
 
 export const listedRowsMax = 20
