@@ -12,7 +12,6 @@ import { jsonRecordsOf } from './json-records.js'
 import { InputError } from './input-error.js'
 import { withoutBrokenJson } from './json-lines.js'
 import { linesOf } from './lines.js'
-import { withLiteralQuotes } from './literal-quotes.js'
 import { withoutFirstLines } from './skipped-lines.js'
 import { recognizeText } from './recognized-text.js'
 import { tableRecordsOf } from './table-records.js'
@@ -89,8 +88,7 @@ export async function* recordsOf(
     })
   }
   if (isTable(format, options)) {
-    const table = options.literalQuotes ? withLiteralQuotes(body, knownDelimiter!, name) : body
-    yield* tableRecordsOf(table, name, { ...options, delimiter: knownDelimiter, onNote })
+    yield* tableRecordsOf(body, name, { ...options, delimiter: knownDelimiter, onNote })
     return
   }
   const text = comment.length > 0 ? withoutComments(body, comment) : body

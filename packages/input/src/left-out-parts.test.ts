@@ -2,10 +2,10 @@ import { PassThrough, Readable } from 'node:stream'
 import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { withoutComments } from './comment-lines.js'
 import type { InputError } from './input-error.js'
 import { type InputOptions, recordsOf } from './input-records.js'
 import { openInput } from './input.js'
+import { tableRowsOf } from './table-rows.js'
 
 const { signal } = new AbortController()
 
@@ -183,19 +183,23 @@ describe('--comment', () => {
         fc.array(fc.constantFrom('"', ',', '\n', '\n#', 'a', ' '), { size: 'medium' }),
         async (parts) => {
           const text = `${parts.join('')}\n`
-          const options = { relax_quotes: true, relax_column_count: true, skip_empty_lines: true }
-          const rowsOf = (table: string, more = {}): unknown => {
-            try {
-              return parse(table, { ...options, ...more })
-            } catch {
-              return 'invalid'
-            }
+          const options = { relax_quotes: true, relax_column_count: true }
+          const expected: unknown[] = []
+          const found: unknown[] = []
+          try {
+            const on_record = (record: string[]) => void (record.join() && expected.push(record))
+            parse(text, { comment: '#', comment_no_infix: true, on_record, ...options })
+          } catch {
+            expected.push('invalid')
           }
-          const syntax = { delimiters: [','], lineEnd: '\n', isSpaced: false } as const
-          let kept = ''
-          for await (const chunk of withoutComments(chunksOf(text, 3), ['#'], syntax))
-            kept += String(chunk)
-          expect(rowsOf(kept)).toEqual(rowsOf(text, { comment: '#', comment_no_infix: true }))
+          const syntax = { delimiter: ',', lineEnd: '\n', isSpaced: false, comment: ['#'] } as const
+          try {
+            for await (const rows of tableRowsOf(chunksOf(text, 3), syntax))
+              found.push(...rows.map(({ record }) => record).filter((record) => record.join()))
+          } catch {
+            found.push('invalid')
+          }
+          expect(found).toEqual(expected)
         },
       ),
     ))

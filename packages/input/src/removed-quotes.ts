@@ -17,7 +17,7 @@ export class RemovedQuotes {
   /** Returns what is wrong, once, with the row that completes the evidence. */
   take(row: Row, place: string): string | undefined {
     if (!this.#mayShowMore(row)) return undefined
-    const text = String(row.bytes)
+    const text = row.raw
     let at = 0
     for (const value of row.record) {
       const quoted = `"${value.replaceAll('"', '""')}"`

@@ -1,150 +1,146 @@
-/** Detects the delimiter of a table from its first rows. */
+/**
+ * Detects the delimiter of a table. It reads the sample with each of them, and takes the one that first gives two rows of
+ * the same width. With a comma in values such as 1,50 as the delimiter, the header would be a title, so that pair comes later.
+ */
+import { type TableWidth, hasSeveralValues, whyNoHeader } from './table-header.js'
+import type { Row, RowSyntax } from './table-rows.js'
 import {
-  type SampleRow,
-  commentsOf,
+  type SampleSyntax,
+  completeRowsOf,
   dataRowsOf,
   delimiters,
+  isBlank,
+  isFilled,
+  lineEndOf,
   rowsOf,
   titlesMax,
 } from './table-sample.js'
 
-/** The delimiter and the number of columns of a table. */
-export interface TableShape {
-  readonly delimiter: string
-  readonly columns: number
-  /** The number of columns without a last one that is always empty. */
-  readonly usedColumns?: number
-  /** True if the user has said where the table begins, so that no line is a title or a comment above it. */
-  readonly hasNoTitles?: boolean
+export interface TableShape extends TableWidth, RowSyntax {
   /** Another delimiter that fits nearly as well. */
   readonly rival?: string | undefined
+}
+
+interface ShapeOptions extends SampleSyntax {
+  readonly hasNoTitles: boolean
+  /** Whether spaces in the first row say that the values have some too. */
+  readonly hasHeader: boolean
+}
+
+type Cells = readonly string[]
+
+/** The sample as one delimiter splits it. */
+interface Reading {
+  readonly shape: TableShape
+  /** Without remarks and empty rows. */
+  readonly data: readonly Cells[]
+  /** Where the first row of several values is, or -1. */
+  readonly firstAt: number
+  /** Where the first row is that fits an earlier one of several values, if most rows do. */
+  readonly pairAt: number | undefined
+  /** How many more rows fit than do not. */
+  readonly lead: number
+  readonly splits: boolean
 }
 
 /** A footer has only a few lines. */
 const footerLinesMax = 5
 
-/** A way to read a table: a delimiter, and a line as the header. */
-interface Fit extends TableShape {
-  /** The number of lines above the header that are no comments, plus 1 if the next line does not fit. */
-  readonly titles: number
-  /** The number of lines that have the header's width, with the header. */
-  readonly rows: number
-  /** The number of other lines below the header. The reader of the rows names the first one. */
-  readonly misfits: number
-}
-
-/**
- * Detects the shape of a table. Ignores the last row of the sample if it may be incomplete. Returns
- * undefined if no delimiter or several delimiters fit equally well.
- */
-export function shapeOfTable(sample: string, isWhole: boolean): Fit | undefined {
-  const [best, ...others] = fitsOf(sample, delimiters, isWhole)
-  const [regular, second] = delimiters.flatMap((one) => regularFitOf(sample, one, isWhole) ?? [])
-  if (regular !== undefined && second === undefined && !endsFirstRow(sample, regular.delimiter)) {
-    const rival = [best, ...others].find(
-      (fit) => fit?.titles === 0 && fit.delimiter !== regular.delimiter,
-    )
-    return { ...regular, rival: rival?.delimiter }
+/** Returns undefined if two delimiters fit equally well. */
+export function shapeOfTable(
+  sample: string,
+  delimiter: string | undefined,
+  options: ShapeOptions,
+): TableShape | undefined {
+  if (delimiter !== undefined) return readingOf(sample, delimiter, options).shape
+  const readings = delimiters.map((one) => readingOf(sample, one, options))
+  const [best, next] = readings
+    .filter(({ firstAt }) => firstAt !== -1)
+    .sort((one, other) => rankOf(one) - rankOf(other) || other.lead - one.lead)
+  if (best === undefined) {
+    // With a delimiter that splits a later line or a comment, the reader of the rows names that line.
+    const splitting = readings.find(({ data }) => data.some((cells) => cells.length > 1))
+    return (splitting ?? readings.find(({ splits }) => splits) ?? readings[0]!).shape
   }
-  const single = singleColumnOf(sample)
-  // One column wins unless a wider header has a row. Its values would be titles otherwise.
-  if (single !== undefined && (single.misfits === 0 || (best?.rows ?? 1) === 1)) return single
-  const other = others.find(({ delimiter }) => delimiter !== best!.delimiter)
-  if (best === undefined || other === undefined || other.titles > best.titles) return best
-  return compare(best, other) === 0 ? undefined : { ...best, rival: other.delimiter }
+  if (isSingleColumn(best)) return { ...best.shape, columns: 1, usedColumns: 1, isSpaced: false }
+  if (next === undefined || rankOf(next) > rankOf(best)) return best.shape
+  if (next.lead === best.lead) return undefined
+  return best.pairAt === undefined ? best.shape : { ...best.shape, rival: next.shape.delimiter }
 }
 
-/** A table whose rows all fit its first line needs no guess about titles and comments. A row may end with a delimiter. */
-function regularFitOf(sample: string, delimiter: string, isWhole: boolean): Fit | undefined {
-  const rows = rowsOf(sample, [delimiter], isWhole)
-  const columns = rows[0]?.width ?? 1
-  const fits = ({ width, text }: SampleRow): boolean =>
-    width === columns || (width === columns + 1 && text.endsWith(delimiter))
-  if (columns === 1 || rows.length === 1 || !rows.every(fits)) return undefined
-  return { delimiter, columns, titles: 0, rows: rows.length, misfits: 0 }
-}
-
-/** A first line such as `Report,` may be a title. */
-function endsFirstRow(sample: string, delimiter: string): boolean {
-  return rowsOf(sample, [delimiter], true)[0]?.text.endsWith(delimiter) ?? false
-}
-
-/**
- * Reads a table as one column, if no delimiter splits its first line. The delimiter is one that splits
- * a later line or a comment, so that the reader of the rows names that line.
- */
-function singleColumnOf(sample: string): Fit | undefined {
-  const fits = delimiters.flatMap((delimiter): Fit[] => {
-    const rows = dataRowsOf(sample, [delimiter], true)
-    const widths = rows.slice(commentsOf(rows) % rows.length).map(({ width }) => width)
-    if ((widths[0] ?? 1) > 1) return []
-    const misfits = widths.filter((width) => width > 1).length
-    return [{ delimiter, columns: 1, titles: 0, rows: widths.length - misfits, misfits }]
-  })
-  if (fits.length < delimiters.length) return undefined
-  const splits = ({ delimiter }: Fit): boolean =>
-    rowsOf(sample, [delimiter], true).some(({ width }) => width > 1)
-  const fit = fits.find(({ misfits }) => misfits > 0) ?? fits.find(splits) ?? fits[0]!
-  return fit.misfits <= fit.rows ? fit : undefined
-}
-
-/** Returns the ways to read a table, the best one first. */
-function fitsOf(sample: string, candidates: readonly string[], isWhole: boolean): Fit[] {
-  const fits = candidates.flatMap((delimiter) => {
-    const data = dataRowsOf(sample, [delimiter], isWhole)
-    const comments = commentsOf(data)
-    const widths = data.map(({ width }) => width)
-    // The header is the first line, or lies within `titlesMax` lines of the end of the leading comments.
-    const isNear = (at: number): boolean => at === 0 || Math.abs(at - comments) <= titlesMax
-    return widths.flatMap((columns, at): Fit[] => {
-      if (columns === 1 || !isNear(at)) return []
-      const titles = widths.slice(comments, at)
-      if (titles.some((width) => width >= columns)) return []
-      const below = widths.slice(Math.max(at + 1, comments))
-      const misfits = below.filter((width) => width !== columns).length
-      const rows = 1 + below.length - misfits
-      if (misfits > Math.max(rows, footerLinesMax)) return []
-      const isLikeTitle = (below[0] ?? columns) !== columns
-      return [{ delimiter, columns, titles: titles.length + Number(isLikeTitle), rows, misfits }]
-    })
-  })
-  const withRows = fits.filter(({ rows }) => rows > 1)
-  const alone = fits.filter(({ titles, misfits }) => titles <= 1 || misfits === 0)
-  return (withRows.length > 0 ? withRows : alone).sort(compare)
-}
-
-/**
- * The header counts most: it would become a title if a comma in values such as 1,50 were taken for
- * the delimiter.
- */
-function compare(one: Fit, other: Fit): number {
-  return one.titles - other.titles || one.misfits - other.misfits || other.rows - one.rows
-}
-
-/**
- * Whether all lines have as many columns as the first one, and the first one seems to have column
- * names.
- */
+/** Whether a text has a line of plain names, and most lines below it have as many values. */
 export function looksLikeTable(start: Uint8Array): boolean {
-  const sample = String(start.subarray(0, 4096))
-  const shape = shapeOfTable(sample, false)
-  if (shape === undefined || shape.columns === 1) return false
-  if (shape.misfits >= shape.rows) return false
-  const header = sample.trimStart().split(/\r?\n/, 1)[0]!.split(shape.delimiter)
-  return (
-    header.length === shape.columns &&
-    header.every((name) => /^"?[\p{L}_][\p{L}\p{N} _.-]*"?$/u.test(name))
-  )
+  const sample = String(start.subarray(0, 4096)).trimStart()
+  const header = sample.split(/\r?\n/, 1)[0]!
+  return delimiters.some((delimiter) => {
+    const names = header.split(delimiter)
+    const isName = (name: string): boolean => /^"?[\p{L}_][\p{L}\p{N} _.-]*"?$/u.test(name)
+    if (names.length === 1 || !names.every(isName)) return false
+    const rows = completeRowsOf(sample, [delimiter]).filter(isFilled)
+    return (
+      leadOf(
+        rows.map(({ record }) => record),
+        names,
+      ) > 0
+    )
+  })
 }
 
-/** Returns the number of columns of a table whose delimiter is known. */
-export function columnsOfTable(sample: string, delimiter: string): number {
-  const regular = endsFirstRow(sample, delimiter)
-    ? undefined
-    : regularFitOf(sample, delimiter, true)
-  const best = regular ?? fitsOf(sample, [delimiter], true)[0]
-  return (
-    best?.columns ??
-    dataRowsOf(sample, [delimiter], true).reduce((max, { width }) => Math.max(max, width), 1)
-  )
+function readingOf(sample: string, delimiter: string, options: ShapeOptions): Reading {
+  const { comment, literalQuotes, hasNoTitles, isSpaced = false } = options
+  const all = rowsOf(sample, [delimiter], options)
+  const rows = all.filter(isFilled)
+  const dataRows = dataRowsOf(rows)
+  const data = (dataRows.length > 0 ? dataRows : rows).map(({ record }) => record)
+  const top = data.slice(0, titlesMax + 1)
+  const modelOf = (cells: Cells, at: number): Cells | undefined =>
+    top.slice(0, at).find((above) => hasSeveralValues(above) && fits(cells, above))
+  const firstAt = top.findIndex(hasSeveralValues)
+  const pairAt = data.findIndex((cells, at) => modelOf(cells, at) !== undefined)
+  const first = data[Math.max(firstAt, 0)] ?? ['']
+  const model = pairAt === -1 ? first : modelOf(data[pairAt]!, pairAt)!
+  const columns = Math.max(first.length, model.length)
+  const endsEmpty = rows.every(({ record }) => isBlank(record[columns - 1] ?? ''))
+  const width = { columns, usedColumns: columns - Number(endsEmpty), hasNoTitles }
+  const header = rows.find(({ record }) => whyNoHeader(record, width) === undefined)
+  if (!isSpaced && options.hasHeader && header && hasSpaces(header, delimiter, options))
+    return readingOf(sample, delimiter, { ...options, isSpaced: true })
+  // A header that begins like a comment is not among the data.
+  const above = header === undefined || data.includes(header.record) ? 0 : 1
+  const lead = above + leadOf(data.slice(data.indexOf(model) + 1), model)
+  return {
+    shape: { delimiter, lineEnd: lineEndOf(all), isSpaced, comment, literalQuotes, ...width },
+    data,
+    firstAt,
+    pairAt: pairAt !== -1 && lead > -footerLinesMax ? pairAt : undefined,
+    lead,
+    splits: rows.some(({ record }) => record.length > 1),
+  }
+}
+
+function rankOf({ pairAt, firstAt }: Reading): number {
+  return pairAt ?? 2 ** 32 + firstAt
+}
+
+/** The values of one column would be titles above the first of them that contains a delimiter. */
+function isSingleColumn({ data, firstAt, pairAt }: Reading): boolean {
+  return firstAt > 0 && pairAt === undefined && data[0]!.length === 1 && leadOf(data, data[0]!) >= 0
+}
+
+/** A row may end with a delimiter. */
+function fits(cells: Cells, header: Cells): boolean {
+  return cells.length >= header.length && cells.slice(header.length).every(isBlank)
+}
+
+function leadOf(rows: readonly Cells[], header: Cells): number {
+  return rows.reduce((lead, cells) => lead + (fits(cells, header) ? 1 : -1), 0)
+}
+
+/** Whether a space follows each delimiter, as in `name, city`. */
+function hasSpaces({ raw }: Row, delimiter: string, { literalQuotes }: SampleSyntax): boolean {
+  if (delimiter === ' ' || !raw.includes(`${delimiter} `)) return false
+  const [plain, spaced] = [delimiter, `${delimiter} `].map((one) => {
+    return rowsOf(raw, [one], { literalQuotes, isSpaced: true })[0]?.record.length ?? 1
+  })
+  return plain! > 1 && plain === spaced
 }

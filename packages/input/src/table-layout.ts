@@ -1,17 +1,16 @@
 /** Reads as much of a table as it needs to know its delimiter and its header, because a pipe may be slow. */
-import { CommentFilter, type QuotingSyntax, withoutComments } from './comment-lines.js'
+import { withoutComments } from './comment-lines.js'
 import { InputError } from './input-error.js'
 import { type LookedAhead, lookAhead, withoutFirst } from './look-ahead.js'
-import { type TableShape, columnsOfTable, shapeOfTable } from './table-delimiter.js'
-import { isAlwaysHeader, isSpaced, withUsedColumns } from './table-header.js'
-import type { RowSyntax } from './table-rows.js'
+import { type TableShape, shapeOfTable } from './table-delimiter.js'
+import { isAlwaysHeader } from './table-header.js'
+import type { Row } from './table-rows.js'
 import {
-  cellsOf,
   completeRowsOf,
+  dataRowsOf,
   delimiters,
   hasEnoughData,
-  lineEndOf,
-  rowsOf,
+  isBlank,
   sampleBytesMax,
   sampleRows,
 } from './table-sample.js'
@@ -25,12 +24,13 @@ export interface LayoutOptions {
   skipLines?: number | undefined
   /** The prefixes of the lines to leave out. */
   comment?: readonly string[] | undefined
+  literalQuotes?: boolean | undefined
   allowShortRows?: boolean | undefined
   /** Receives a sentence about each part of the input that was left out, or that may be no data. */
   onNote: (note: string) => Promise<void>
 }
 
-export interface TableLayout extends RowSyntax, TableShape {
+export interface TableLayout extends TableShape {
   /** How many lines of the input precede `text`. */
   readonly linesBefore: number
   readonly text: AsyncIterable<Uint8Array>
@@ -39,77 +39,94 @@ export interface TableLayout extends RowSyntax, TableShape {
 /** If rows wait this long for the rest of the sample, the user learns why. */
 const patienceMs = 2000
 
+/** Further rows of a sample would cost time, and hardly ever change the result. */
+const comparedRowsMax = 200
+
+/** What has arrived of a table. */
+interface Start {
+  /** The delimiter that the user or the table's first line names. */
+  readonly delimiter: string | undefined
+  /** The size of that line. */
+  readonly bytesBefore: number
+  readonly text: string
+  readonly rows: readonly Row[]
+}
+
 export async function layoutOf(
   source: AsyncIterable<Uint8Array>,
   name: string,
   options: LayoutOptions,
 ): Promise<TableLayout> {
-  const { delimiter, columns, skipLines, comment = [] } = options
+  const { columns, skipLines, comment = [], literalQuotes } = options
   // Many comments would fill the sample.
-  const leading = { isOnlyLeading: true, ...anySyntax(delimiter) }
-  const table = comment.length > 0 ? withoutComments(source, comment, leading) : source
-  const { start, all, isWhole } = await readSample(table, name, options)
-  const { text, named, bytesBefore } = textOf(start, options)
-  if (options.allowShortRows && (delimiter ?? named) === undefined) {
+  const table = comment.length > 0 ? withoutComments(source, comment, { isTable: true }) : source
+  const { start, all, isWhole, parsed } = await readSample(table, name, options)
+  const { delimiter, bytesBefore, text, rows } = parsed
+  if (options.allowShortRows && delimiter === undefined) {
     throw new InputError(`With --allow-short-rows, the delimiter of ${name} cannot be detected`, {
       advice: "Pass --delimiter ',' or ';' or tab",
       fault: 'options',
     })
   }
-  const sample = (!isWhole && completeRowsOf(text)) || text
-  const shape = {
-    ...withUsedColumns(sample, shapeOf(sample, delimiter ?? named, name)),
+  const end = dataRowsOf(rows)[comparedRowsMax]
+  const compared = end === undefined ? rows : rows.slice(0, rows.indexOf(end))
+  const sample = (!isWhole && compared.map(({ raw }) => raw).join('')) || text
+  const shape = shapeOfTable(sample, delimiter, {
+    comment,
+    literalQuotes,
     hasNoTitles: (columns ?? skipLines) !== undefined,
+    hasHeader: columns === undefined,
+  })
+  if (shape === undefined) {
+    throw new InputError(`The delimiter of ${name} cannot be detected`, {
+      advice:
+        "Pass --delimiter ',' or ';' or tab, and --skip-lines COUNT if other lines precede the header. If it is not a table, pass --format lines",
+    })
   }
-  if (shape.columns === 1 && start.length >= sampleBytesMax && !hasEnoughData(text)) {
+  if (
+    shape.columns === 1 &&
+    start.length >= sampleBytesMax &&
+    rows.length > 0 &&
+    dataRowsOf(rows).length === 0
+  ) {
     throw new InputError(`${name} begins with too many comments to find its header`, {
       advice:
         'Remove the comments, or pass --skip-lines COUNT or --comment PREFIX. To store each line unchanged, pass --format lines',
     })
   }
-  const syntax = {
-    lineEnd: lineEndOf(text, shape.delimiter),
-    isSpaced: columns === undefined && isSpaced(sample, shape),
-  }
-  const lines = withoutFirst(bytesBefore, all)
-  const quoting = { delimiters: [shape.delimiter], ...syntax }
-  return {
-    ...shape,
-    ...syntax,
-    linesBefore: (skipLines ?? 0) + (named === undefined ? 0 : 1),
-    text: comment.length > 0 ? withoutComments(lines, comment, quoting) : lines,
-  }
+  const linesBefore = (skipLines ?? 0) + (bytesBefore === 0 ? 0 : 1)
+  return { linesBefore, text: withoutFirst(bytesBefore, all), ...shape }
 }
 
 async function readSample(
   source: AsyncIterable<Uint8Array>,
   name: string,
   options: LayoutOptions,
-): Promise<LookedAhead> {
+): Promise<LookedAhead & { parsed: Start }> {
+  let parsed = startOf(Buffer.of(), options)
   let timer: NodeJS.Timeout | undefined
   try {
-    return await lookAhead(source, (start) => {
-      const { text, named } = textOf(start, options)
-      const rows = completeRowsOf(text)
+    const looked = await lookAhead(source, (start) => {
+      parsed = startOf(start, options)
+      const { delimiter, rows } = parsed
       if (start.length >= sampleBytesMax || hasEnoughData(rows)) return true
-      const delimiter = options.delimiter ?? named
-      if (delimiter !== undefined && needsNoSample(text, delimiter, options)) return true
-      if (rows === '') return false
+      const filled = rows.filter(({ raw }) => !isBlank(raw))
+      if (filled.length === 0) return false
+      // An LF may still follow a CR.
+      const knowsLineEnd = filled.length > 1 || !parsed.text.endsWith('\r')
+      if (delimiter !== undefined && knowsLineEnd && needsNoSample(filled[0]!, options)) return true
       timer ??= setTimeout(() => void options.onNote(waitingNote(name, delimiter)), patienceMs)
       return false
     })
+    return { parsed, ...looked }
   } finally {
     clearTimeout(timer)
   }
 }
 
 /** Whether no later row can change how the table is read. So the result does not depend on the timing of a pipe. */
-function needsNoSample(text: string, delimiter: string, options: LayoutOptions): boolean {
-  const [first] = rowsOf(text, [delimiter], false)
-  // An LF may still follow a CR.
-  if (first === undefined || /^\r\r?$/.test(text.slice(first.end))) return false
-  if (options.columns !== undefined) return true
-  return isAlwaysHeader(cellsOf(first), options.skipLines !== undefined)
+function needsNoSample({ record }: Row, { columns, skipLines }: LayoutOptions): boolean {
+  return columns !== undefined || isAlwaysHeader(record, skipLines !== undefined)
 }
 
 function waitingNote(name: string, delimiter: string | undefined): string {
@@ -121,37 +138,11 @@ function waitingNote(name: string, delimiter: string | undefined): string {
 }
 
 /** Excel reads the delimiter from a first line such as `sep=;`. */
-function textOf(
-  start: Uint8Array,
-  { delimiter, comment = [] }: LayoutOptions,
-): {
-  text: string
-  named: string | undefined
-  bytesBefore: number
-} {
-  const text = String(start)
-  const [first = '', named] = /^sep=(.)(?:\1*|[,;|\t ]*)(?:\r{0,2}\n|\r|$)/i.exec(text) ?? []
-  const bytesBefore = Buffer.byteLength(first)
-  if (comment.length === 0) return { text: text.slice(first.length), named, bytesBefore }
-  const kept = new CommentFilter(comment, anySyntax(delimiter ?? named)).push(
-    start.subarray(bytesBefore),
-  )
-  return { text: String(kept), named, bytesBefore }
-}
-
-/** The sample must allow for each syntax that the table may have. Its rows are filtered again when that is known. */
-function anySyntax(delimiter: string | undefined): QuotingSyntax {
-  return { delimiters: delimiter ? [delimiter] : delimiters, lineEnd: '\r', isSpaced: false }
-}
-
-function shapeOf(sample: string, delimiter: string | undefined, name: string): TableShape {
-  if (delimiter !== undefined) {
-    return { delimiter, columns: columnsOfTable(sample, delimiter) }
-  }
-  const shape = shapeOfTable(sample, true)
-  if (shape !== undefined) return shape
-  throw new InputError(`The delimiter of ${name} cannot be detected`, {
-    advice:
-      "Pass --delimiter ',' or ';' or tab, and --skip-lines COUNT if other lines precede the header. If it is not a table, pass --format lines",
-  })
+function startOf(start: Uint8Array, options: LayoutOptions): Start {
+  const all = String(start)
+  const [first = '', named] = /^sep=(.)(?:\1*|[,;|\t ]*)(?:\r{0,2}\n|\r|$)/i.exec(all) ?? []
+  const text = all.slice(first.length)
+  const delimiter = options.delimiter ?? named
+  const rows = completeRowsOf(text, delimiter === undefined ? delimiters : [delimiter], options)
+  return { delimiter, bytesBefore: Buffer.byteLength(first), text, rows }
 }

@@ -6,11 +6,10 @@ import { CsvError } from 'csv-parse/sync'
 import { columnNamesOf, skipAdvice } from './column-names.js'
 import type { BadRow, InputRecord, WrittenRow, WrittenTable } from './input-record.js'
 import type { TableShape } from './table-delimiter.js'
-import { indexNamesOf, isBlank, leadingCellOf, whyNoHeader } from './table-header.js'
+import { indexNamesOf, leadingCellOf, whyNoHeader } from './table-header.js'
 import { type LayoutOptions, type TableLayout, layoutOf } from './table-layout.js'
 import { type Row, tableRowsOf } from './table-rows.js'
-import { titlesMax } from './table-sample.js'
-import { describeField } from './json-fields.js'
+import { isBlank, titlesMax } from './table-sample.js'
 import { InputError } from './input-error.js'
 import {
   type Remark,
@@ -28,8 +27,6 @@ import { TotalsRow } from './totals-row.js'
 interface TableOptions extends LayoutOptions {
   /** Gets the error of a row below the header, which is then left out. */
   onBadRow?: ((error: InputError, row: BadRow) => void) | undefined
-  /** True if `withLiteralQuotes` has quoted the values of the source. */
-  literalQuotes?: boolean | undefined
   /** True if the caller may leave out a row that the table has yielded. */
   skipBadRows?: boolean | undefined
   /** True if the caller reads the fields of each row. */
@@ -111,7 +108,6 @@ class Table {
   readonly #skipsBadRows: boolean
   /** The names that the user has given to the columns. */
   readonly #columns: readonly string[] | undefined
-  readonly #hasLiteralQuotes: boolean
   readonly #removedQuotes: RemovedQuotes | undefined
   /** The option that --literal-quotes needs, unless the user has passed it. */
   readonly #delimiterOption: string
@@ -120,7 +116,6 @@ class Table {
   constructor(name: string, layout: TableLayout, options: TableOptions) {
     const { columns, allowShortRows, literalQuotes = false } = options
     const { delimiter } = layout
-    this.#hasLiteralQuotes = literalQuotes
     this.#removedQuotes = literalQuotes ? undefined : new RemovedQuotes(delimiter)
     const word = delimiter === '\t' ? 'tab' : shellWord(delimiter)
     this.#delimiterOption = options.delimiter === undefined ? ` --delimiter ${word}` : ''
@@ -248,24 +243,17 @@ class Table {
     this.#names = names.map((name) => (name === '' ? undefined : memberStartOf(name)))
     if (this.#needsJson && repeated === undefined && names.every(isPlainKey)) this.#keys = names
     this.#indexNames = indexNamesOf(names)
-    this.#written = { ...this.#written, header: this.#bytesOf(row), repeatedColumns: repeated }
+    this.#written = { ...this.#written, header: Buffer.from(row.raw), repeatedColumns: repeated }
     if (repeated !== undefined) this.notes.push(repeated.note)
   }
 
   #writtenRowOf(row: Row, mayJoinRows: boolean): WrittenRow {
-    return { table: this.#written, toBytes: () => this.#bytesOf(row), mayJoinRows }
-  }
-
-  #bytesOf(row: Row): Uint8Array {
-    const isChanged = this.#hasLiteralQuotes && row.raw.includes('"')
-    return isChanged ? Buffer.from(row.record.join(this.#shape.delimiter)) : row.bytes
+    return { table: this.#written, toBytes: () => Buffer.from(row.raw), mayJoinRows }
   }
 
   /** Whether the first and the last line of a row both have enough delimiters to be rows of their own. */
-  #isLikeRows({ bytes }: Row): boolean {
-    const lines = String(bytes)
-      .split(/[\r\n]+/)
-      .filter((line) => line !== '')
+  #isLikeRows({ raw }: Row): boolean {
+    const lines = raw.split(/[\r\n]+/).filter((line) => line !== '')
     const fits = (line = ''): boolean =>
       line.split(this.#shape.delimiter).length >= this.#names!.length
     return fits(lines[0]) && fits(lines.at(-1))
@@ -384,7 +372,7 @@ class Table {
     const general = [comment.slice(2), this.#adviceOnQuotes(row), advice, skipAdvice, footerAdvice]
       .filter(Boolean)
       .join('. ')
-    const text = describeField(record.join(this.#shape.delimiter))
+    const text = JSON.stringify(record.join(this.#shape.delimiter)).slice(0, 60)
     throw new InputError(
       `${place} ${remark ? `looks like ${remark}, and ` : ''}${fault}: ${text}`,
       {

@@ -9,9 +9,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a line within a quoted value counts as a comment',
     promise,
-    file: 'packages/input/src/comment-lines.ts',
-    before: "this.#isQuoted ? 'data' : 'unknown'",
-    after: "'unknown'",
+    file: 'packages/input/src/table-rows.ts',
+    before: "this.error ? more[at]! : ''",
+    after: "''",
     tests: parts,
   },
   {
