@@ -1,4 +1,4 @@
-/** Checks the promise of docs/3-connect/input.md: no line vanishes or changes, and no odd line becomes an event in silence. */
+/** Checks the promise of docs/3-connect/input.md: no line vanishes or changes, and notes name the first stored remark and the last totals. */
 import { Readable } from 'node:stream'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -107,7 +107,7 @@ const deliveries = fc.record({
 })
 type Delivery = typeof deliveries extends fc.Arbitrary<infer Value> ? Value : never
 
-test('each line is stored exactly, is the header or is named, and each stored odd line is named or counted', async () => {
+test('each line is stored exactly, is the header or is named, and notes name the stored odd lines', async () => {
   const property = fc.asyncProperty(fc.oneof(tables, tables, texts), deliveries, check)
   await fc.assert(property, { seed: 1749, numRuns: runCount(600) })
 })
@@ -161,16 +161,12 @@ async function check(file: File, delivery: Delivery): Promise<void> {
 
   // The first format asks for each line. With the second, the caller refuses what is no JSON.
   if (file.options.format === 'lines' || file.options.format === 'events') return
-  const counted = (kind: string) =>
-    Number(new RegExp(`Further ${kind}.*?: (\\d+)`).exec(notes.join('\n'))?.[1] ?? 0)
-  const unnamed = (wanted: string) =>
-    stored.filter(({ kind, isNamed }) => kind === wanted && !isNamed)
-  const hasData = stored.some(({ kind }) => kind !== 'remark' && kind !== 'blank')
-  const remarkLines = unnamed('remark').filter(({ text }) => hasData || !/[#-]note/.test(text))
-  expect(counted('fences')).toBe(remarkLines.length)
+  if (!stored.some(({ kind }) => kind !== 'remark' && kind !== 'blank')) return
+  expect(stored.find(({ kind }) => kind === 'remark')?.isNamed).not.toBe(false)
   const isUsual = ({ text }: Part) =>
     stored.filter((other) => other.text === text).length > Math.max(stored.length / 2, 1)
-  expect(counted('rows')).toBe(unnamed('totals').filter((part) => !isUsual(part)).length)
+  const totals = stored.slice(-3).filter((part) => part.kind === 'totals' && !isUsual(part))
+  expect(totals.filter(({ isNamed }) => !isNamed)).toEqual([])
 }
 
 function lineOf(message: string): number {

@@ -267,7 +267,7 @@ describe('a line that is no data is named', () => {
       `${table}${'Subtotal,1\nUrfaust,1\nTasso,1\n'.repeat(3)}Grand Total,6`,
       csv,
       12,
-      ['Line 4 of', 'Line 13 of standard input looks like a row of totals', 'events: 2'],
+      'Line 13 of standard input looks like a row of totals',
     ],
     [
       `${table}${',1\n'.repeat(4)}Total,16`,

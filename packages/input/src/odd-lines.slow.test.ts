@@ -330,9 +330,9 @@ test.each(['```\n', '# end', 'y,"open\n'])(
 
 test.each([
   ['# id,name\n1,a\n# checked, twice\n', [1, 3]],
-  ['name\na\n#b\n# c\n```\n# d\n#e\n', [3, 4, 5]],
+  ['name\na\n#b\n# c\n```\n# d\n#e\n', [3]],
   ['id,name\n//1,a\n2,b\n', [2]],
-])('a note names the first remark of each kind among the rows (%#)', async (text, lines) => {
+])('a note names the first remark among the rows (%#)', async (text, lines) => {
   const { said } = await read('t.csv', text, 7)
   expect(said.match(/(?<=Line )\d+/g)!.map(Number)).toEqual(lines)
 })
@@ -382,9 +382,9 @@ test.each([
   }
 })
 
-test('totals count also behind the rows that show what is usual', async () => {
+test('totals are named also behind the rows that show what is usual', async () => {
   const { said } = await read('t.csv', `a,b\n${`${'x,1\n'.repeat(9)},9\n`.repeat(200)}`, 4096)
-  expect(said.match(/\d+/g)).toEqual(['11', '2001', '198'])
+  expect(said.match(/\d+/g)).toEqual(['2001'])
 })
 
 test.for([

@@ -15,13 +15,13 @@ import {
   type Remark,
   commentAdvice,
   commentPrefixOf,
+  possibleRemarkOf,
   refuseRemark,
   remarkOf,
   remarkOfRefused,
 } from './remarks.js'
 import { RemovedQuotes } from './removed-quotes.js'
 import { shellWord } from './shell-word.js'
-import { StoredRemarks } from './stored-remarks.js'
 import { TotalsRow } from './totals-row.js'
 
 interface TableOptions extends LayoutOptions {
@@ -82,7 +82,9 @@ class Table {
   /** Notes about the last rows, to be shown to the user. */
   readonly notes: string[] = []
   readonly #totals = new TotalsRow()
-  readonly #remarks = new StoredRemarks((remark, place) => this.#noteRemark(remark, place, 'a row'))
+  /** The first row that begins like a remark, until a note has named it. */
+  #remark: { remark: Remark; place: string } | 'told' | undefined
+  #hasPlainRow = false
   /** The prefixes of comments with which stored rows begin. */
   readonly #storedPrefixes = new Set<string | undefined>()
   #titles = 0
@@ -138,10 +140,11 @@ class Table {
 
   /** The notes for the end, about the rows so far. */
   get summary(): string[] {
-    return [
-      ...this.#remarks.summary(this.#name),
-      ...this.#totals.summary(this.#name, this.#skipsBadRows),
-    ]
+    const unless = this.#skipsBadRows ? ', unless it is left out as a bad row' : ''
+    return this.#totals.places.map(
+      (place) =>
+        `${place} looks like a row of totals, but is read as an event like the other rows${unless}. --skip-footer COUNT leaves out the last lines`,
+    )
   }
 
   take(row: Row): InputRecord | undefined {
@@ -159,8 +162,7 @@ class Table {
       }
       const text = this.#object(row, place)
       if (!this.#hasRow && this.#columns !== undefined) this.#noteFirstRow(record, place)
-      if (this.#remarks.take(leading, place)) this.#storedPrefixes.add(commentPrefixOf(row.raw))
-      else this.#remarks.takeOtherData()
+      this.#noteFirstRemark(row, leading, place)
       this.#totals.take(record, place)
       this.#hasRow = true
       const loss = this.#removedQuotes?.take(row, place)
@@ -302,6 +304,19 @@ class Table {
     this.notes.push(
       `${place} is split at ${JSON.stringify(delimiter)}, but ${JSON.stringify(rival)} may be meant. Choose one with --delimiter`,
     )
+  }
+
+  /** A row such as `#2,Anna` is suspect only beside rows of another form. */
+  #noteFirstRemark({ raw }: Row, leading: string, place: string): void {
+    const remark = possibleRemarkOf(leading)
+    if (remark === undefined) this.#hasPlainRow = true
+    else {
+      this.#storedPrefixes.add(commentPrefixOf(raw))
+      this.#remark ??= { remark, place }
+    }
+    if (typeof this.#remark !== 'object' || !(this.#hasPlainRow || remarkOf(leading))) return
+    this.#noteRemark(this.#remark.remark, this.#remark.place, 'a row')
+    this.#remark = 'told'
   }
 
   #noteRemark(remark: Remark | undefined, place: string, role: string): void {

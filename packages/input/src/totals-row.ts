@@ -9,9 +9,6 @@ const label = new RegExp(String.raw`^[^\p{L}]*?${word}(?!\p{L})|(?<!\p{L})${word
 /** A unit may follow the label, as in `Order total (EUR)`. */
 const unit = /\([^()]*\)\W*$/
 
-/** A fast first test, because each cell gets it. */
-const anyWord = new RegExp(stem, 'iu')
-
 /** An amount has at most three letters in a row, as in `US$ 3`, `3 NZD` or `3h 20m`. */
 const longWord = /\p{L}{4}/u
 
@@ -24,78 +21,33 @@ const labelWordsMax = 4
 
 /** A few rows may follow the totals, such as a tax. */
 const lastRowsMax = 3
-/** So many rows show what is usual in a table. */
-const countedRowsMax = 1000
+/** So many of the first rows show what is usual in a table. */
+const usualRowsMax = 100
 /** A longer cell is a text. */
 const labelLengthMax = 100
 
-interface SignedRow {
-  readonly signs: readonly string[]
-  readonly place: string
-}
-
 export class TotalsRow {
-  readonly #last: SignedRow[] = []
-  /** The rows with signs that have left `#last` before it was known what is usual. */
-  readonly #early: SignedRow[] = []
-  /** The totals between `#early` and `#last`. */
-  #laterCount = 0
-  #firstLater: string | undefined
-  /** How many of the counted rows have each sign. */
-  readonly #counts = new Map<string, number>()
-  #countedRows = 0
+  readonly #last: { readonly cells: readonly string[]; readonly place: string }[] = []
+  /** The signs of the first rows that have left `#last`. */
+  readonly #first: string[][] = []
 
   /** The places of the totals among the last rows so far. */
   get places(): string[] {
-    return this.#placesIn(this.#last)
+    return this.#last.filter(({ cells }) => this.isTotals(cells)).map(({ place }) => place)
   }
 
-  /** Notes that name the totals among the last rows so far, and count the others. */
-  summary(name: string, skipsBadRows = false): string[] {
-    const unless = skipsBadRows ? ', unless they are left out as bad rows' : ''
-    const early = this.#placesIn(this.#early)
-    const first = early[0] ?? this.#firstLater
-    const named = [...(first === undefined ? [] : [first]), ...this.places].map(
-      (place) =>
-        `${place} looks like a row of totals, but is read as an event like the other rows${skipsBadRows ? ', unless it is left out as a bad row' : ''}. --skip-footer COUNT leaves out the last lines`,
-    )
-    const count = early.length + this.#laterCount - 1
-    if (count <= 0) return named
-    return [
-      ...named,
-      `Further rows of ${name} that look like totals and are read as events${unless}: ${count}`,
-    ]
-  }
-
-  isTotals(cells: readonly string[]): boolean {
-    return this.#hasUnusual(signsOf(cells))
+  /** Whether a row has a sign of totals that most rows lack. */
+  isTotals(row: readonly string[]): boolean {
+    return signsOf(row).some((sign) => {
+      const rows = [...this.#first, ...this.#last.map(({ cells }) => signsOf(cells))]
+      return rows.filter((signs) => signs.includes(sign)).length <= Math.max(rows.length / 2, 1)
+    })
   }
 
   take(cells: readonly string[], place: string): void {
-    const signs = signsOf(cells)
-    if (this.#last.push({ signs, place }) > lastRowsMax) this.#keep(this.#last.shift()!)
-    if (this.#countedRows === countedRowsMax) return
-    this.#countedRows++
-    for (const sign of signs) this.#counts.set(sign, (this.#counts.get(sign) ?? 0) + 1)
-  }
-
-  #keep(row: SignedRow): void {
-    if (row.signs.length === 0) return
-    if (this.#countedRows < countedRowsMax) this.#early.push(row)
-    else if (this.#hasUnusual(row.signs)) {
-      this.#laterCount++
-      this.#firstLater ??= row.place
-    }
-  }
-
-  #placesIn(rows: readonly SignedRow[]): string[] {
-    return rows.filter(({ signs }) => this.#hasUnusual(signs)).map(({ place }) => place)
-  }
-
-  /** Whether most rows lack one of these signs. */
-  #hasUnusual(signs: readonly string[]): boolean {
-    const usual = Math.max(this.#countedRows / 2, 1)
-    return signs.some((sign) => (this.#counts.get(sign) ?? 0) <= usual)
+    if (this.#last.push({ cells, place }) <= lastRowsMax) return
+    const earlier = this.#last.shift()!
+    if (this.#first.length < usualRowsMax) this.#first.push(signsOf(earlier.cells))
   }
 }
 
@@ -105,9 +57,7 @@ function signsOf(cells: readonly string[]): string[] {
   cells.forEach((cell, column) => {
     const text = cell.trim()
     const isLabel =
-      text.length <= labelLengthMax &&
-      anyWord.test(text) &&
-      (label.test(text) || label.test(text.replace(unit, '')))
+      text.length <= labelLengthMax && (label.test(text) || label.test(text.replace(unit, '')))
     if (isLabel && !isOrdinaryText(text, cells)) signs.push(`${column} ${text}`)
   })
   return signs.length > 0 && cells.some(isMoment) ? [] : signs
