@@ -88,7 +88,7 @@ export async function* recordsOf(
     })
   }
   if (isTable(format, options)) {
-    yield* tableRecordsOf(body, name, { ...options, delimiter: knownDelimiter, onNote })
+    yield* tableRecordsOf(body, name, { ...options, format, delimiter: knownDelimiter, onNote })
     return
   }
   const text = comment.length > 0 ? withoutComments(body, comment) : body

@@ -11,6 +11,8 @@ import { type LayoutOptions, type TableLayout, layoutOf } from './table-layout.j
 import { type Row, tableRowsOf } from './table-rows.js'
 import { isBlank, titlesMax } from './table-sample.js'
 import { InputError } from './input-error.js'
+import type { InputFormat } from './input-format.js'
+import { LaterHeaders } from './later-headers.js'
 import {
   type Remark,
   commentAdvice,
@@ -25,6 +27,8 @@ import { shellWord } from './shell-word.js'
 import { TotalsRow } from './totals-row.js'
 
 interface TableOptions extends LayoutOptions {
+  /** What the user or the name of the file says. */
+  format: InputFormat
   /** Gets the error of a row below the header, which is then left out. */
   onBadRow?: ((error: InputError, row: BadRow) => void) | undefined
   /** True if the caller may leave out a row that the table has yielded. */
@@ -113,6 +117,10 @@ class Table {
   readonly #removedQuotes: RemovedQuotes | undefined
   /** The option that --literal-quotes needs, unless the user has passed it. */
   readonly #delimiterOption: string
+  /** False if the table may be one of those that never quote, as many with tabs do. */
+  readonly #trustsQuotes: boolean
+  #laterHeaders: LaterHeaders | undefined
+  #hasRepeatedHeader = false
   #written: WrittenTable
 
   constructor(name: string, layout: TableLayout, options: TableOptions) {
@@ -129,6 +137,8 @@ class Table {
     this.#lines = layout.linesBefore
     this.#lineEnd = layout.lineEnd
     this.#columns = columns
+    this.#laterHeaders = columns && new LaterHeaders(columns)
+    this.#trustsQuotes = options.format === 'csv' || delimiter === ',' || delimiter === ';'
     this.#names = columns?.map(memberStartOf)
     this.#needsJson = options.needsJson ?? false
     if (this.#needsJson && columns?.every(isPlainKey)) this.#keys = columns
@@ -157,11 +167,13 @@ class Table {
     const place = `Line ${line} of ${this.#name}`
     if (this.#names !== undefined) {
       this.#checkQuotes(row, line)
+      if (this.#lines > line && !this.#trustsQuotes) this.#checkJoinedRows(row, place)
+      if (this.#isRepeatedHeader(record, place)) return undefined
       if (this.#shape.columns === 1 && this.#titles > 0) {
         this.#refuseSkipped('one column, but comments with several above it')
       }
       const text = this.#object(row, place)
-      if (!this.#hasRow && this.#columns !== undefined) this.#noteFirstRow(record, place)
+      if (!this.#hasRow && this.#columns !== undefined) this.#noteRival(place)
       this.#noteFirstRemark(row, leading, place)
       this.#totals.take(record, place)
       this.#hasRow = true
@@ -245,6 +257,7 @@ class Table {
     this.#names = names.map((name) => (name === '' ? undefined : memberStartOf(name)))
     if (this.#needsJson && repeated === undefined && names.every(isPlainKey)) this.#keys = names
     this.#indexNames = indexNamesOf(names)
+    this.#laterHeaders = new LaterHeaders(row.record)
     this.#written = { ...this.#written, header: Buffer.from(row.raw), repeatedColumns: repeated }
     if (repeated !== undefined) this.notes.push(repeated.note)
   }
@@ -282,20 +295,50 @@ class Table {
     }
   }
 
+  /** Throws if each line of a row could be a row of its own. Two stray quotation marks would join them in this way. */
+  #checkJoinedRows({ raw }: Row, place: string): void {
+    const { delimiter } = this.#shape
+    const columns = this.#names!.length
+    const lines = raw.split(/[\r\n]+/).filter((line) => line !== '')
+    if (columns === 1 || lines.some((line) => line.split(delimiter).length !== columns)) return
+    const word = delimiter === '\t' ? 'tab' : shellWord(delimiter)
+    throw new InputError(
+      `${place} opens a quotation mark that joins ${lines.length} lines, although each looks like a row`,
+      {
+        advice: `${quoteAdvice}${this.#delimiterOption}. If they are one row, pass --format csv --delimiter ${word}`,
+      },
+    )
+  }
+
+  /** Throws for a header with other columns, unless the user has named them. The rows below it would get wrong names. */
+  #isRepeatedHeader(record: readonly string[], place: string): boolean {
+    const kind = this.#laterHeaders!.kindOf(record)
+    if (kind === 'other' && this.#columns === undefined) {
+      throw new InputError(
+        `${place} looks like a second header, with other columns: ${this.#shown(record)}`,
+        {
+          advice:
+            'Split the input above this line, and read each part by itself. If the line is data, replace the first header with --skip-lines COUNT and --columns NAMES',
+          concernsAllRows: true,
+        },
+      )
+    }
+    if (kind !== 'same') return false
+    if (!this.#hasRepeatedHeader)
+      this.notes.push(`${place} repeats the names of the columns. Such lines are skipped`)
+    return (this.#hasRepeatedHeader = true)
+  }
+
+  #shown(record: readonly string[]): string {
+    return JSON.stringify(record.join(this.#shape.delimiter)).slice(0, 60)
+  }
+
   #refuseSkipped(fault: string): never {
     throw new InputError(`${this.#name} seems to have ${fault}`, {
       advice:
         'Remove the lines above the header and below the rows. If the table has one column, remove its empty columns, and quote values that contain the delimiter. --skip-lines COUNT says where the header is',
       concernsAllRows: true,
     })
-  }
-
-  #noteFirstRow(record: readonly string[], place: string): void {
-    this.#noteRival(place)
-    if (!this.#columns!.every((name, column) => name === record[column]?.trim())) return
-    this.notes.push(
-      `${place} has the names of --columns, but is read as a row. To leave it out, pass --skip-lines ${this.#lines}`,
-    )
   }
 
   #noteRival(place: string): void {
@@ -387,7 +430,7 @@ class Table {
     const general = [comment.slice(2), this.#adviceOnQuotes(row), advice, skipAdvice, footerAdvice]
       .filter(Boolean)
       .join('. ')
-    const text = JSON.stringify(record.join(this.#shape.delimiter)).slice(0, 60)
+    const text = this.#shown(record)
     throw new InputError(
       `${place} ${remark ? `looks like ${remark}, and ` : ''}${fault}: ${text}`,
       {

@@ -1,0 +1,153 @@
+/** Each of these files would give wrong events if the command guessed. The options that its error prints must read it. */
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { beforeEach, expect, test } from 'vitest'
+import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
+import { temporaryFolder } from '../../tests-support/temporary-folder.js'
+
+let folder: string
+
+beforeEach(async () => {
+  const made = await temporaryFolder()
+  folder = made.folder
+  return made.remove
+})
+
+const goethe = (...words: string[]) => runGoethe([...words, '--data', join(folder, 'log')])
+
+async function load(name: string, lines: readonly string[], ...options: string[]) {
+  await writeFile(join(folder, name), `${lines.join('\n')}\n`)
+  return goethe('import', join(folder, name), '--topic', 'a', ...options)
+}
+
+const stored = async (field: string) =>
+  jsonLines((await goethe('read', '*')).stdout).map((event) => event[field])
+
+/** Splits the first options that follow `pass`, up to their condition, as a shell does. */
+function printedOptions(stderr: string): string[] {
+  const [, options] = /[Pp]ass (--.*?)(?: if |, or |\. |\n)/.exec(
+    stderr.slice(stderr.indexOf('goethe: ')),
+  )!
+  return [...options!.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word)
+}
+
+test.for<[string[], string[], string[]?]>([
+  [
+    ['2024-10-27 02:30:00.250 CEST', '2024-10-27 02:10:00.000 CET'],
+    ['2024-10-27T00:30:00.250Z', '2024-10-27T01:10:00.000Z'],
+  ],
+  [
+    ['2024-11-03 01:30:00 CDT', '2024-11-03 01:10:00 CST'],
+    ['2024-11-03T06:30:00.000Z', '2024-11-03T07:10:00.000Z'],
+  ],
+  [['Mon Mar  4 09:05:07 PST 2024'], ['2024-03-04T17:05:07.000Z']],
+  [['2024-06-03 10:00 CEST'], ['2024-06-03T08:00:00.000Z'], ['--time-format', '%F %R CEST']],
+  [['2024-06-03 10:00 +0200'], ['2024-06-03T08:00:00.000Z'], ['--time-format', '%F %R +0200']],
+  [['230324183000'], ['2023-03-24T18:30:00.000Z']],
+  [['20230324183000250'], ['2023-03-24T18:30:00.250Z']],
+  [['133241562000000000'], ['2023-03-24T18:30:00.000Z']],
+  [['638152794000000000'], ['2023-03-24T18:30:00.000Z']],
+  [['1.7E+09'], ['2023-11-14T22:13:20.000Z']],
+])(
+  'the times %j are refused, and read with the printed options',
+  async ([times, expected, given]) => {
+    const table = ['at,n', ...times.map((time) => `${time},1`)]
+    const { stderr } = await load('in.csv', table, '--time-field', 'at', ...(given ?? []))
+    expect(await stored('time')).toEqual([])
+    await load('in.csv', table, '--time-field', 'at', ...printedOptions(stderr))
+    expect(await stored('time')).toEqual(expected)
+  },
+)
+
+test('a name with several meanings gets the zones to choose from', async () => {
+  const options = ['--time-field', 'at', '--time-format', '%F %R %Z']
+  const table = ['at,n', '2024-03-04 12:00 IST,1']
+  const { stderr } = await load('in.csv', table, ...options)
+  expect(stderr).toContain('--time-zone Asia/Kolkata or --time-zone Europe/Dublin')
+  await load('in.csv', table, ...options, '--time-zone', 'Asia/Kolkata')
+  expect(await stored('time')).toEqual(['2024-03-04T06:30:00.000Z'])
+})
+
+const titles = ['id\ttitle', '1\t"Heroes', '2\tFaust', '3\tSingle 12"']
+
+test('stray quotation marks join no rows of TSV', async () => {
+  expect(await load('in.tsv', titles, '--skip-bad-rows')).toMatchObject({ code: 1 })
+  const { stderr } = await load('in.tsv', titles)
+  await load('in.tsv', titles, ...printedOptions(stderr))
+  expect(await stored('payload')).toEqual([
+    '{"id":"1","title":"\\"Heroes"}',
+    '{"id":"2","title":"Faust"}',
+    '{"id":"3","title":"Single 12\\""}',
+  ])
+})
+
+test.for<[string, string[], string[], string]>([
+  ['in.tsv', titles, ['--format', 'csv', '--delimiter', 'tab'], 'Heroes\n2\tFaust\n3\tSingle 12'],
+  ['in.tsv', ['id\ttitle', '1\t"Faust', 'part one"'], [], 'Faust\npart one'],
+  ['in.csv', ['id,title', '1,"Faust,', 'one, two"'], [], 'Faust,\none, two'],
+])('%s keeps a value of several lines (%#)', async ([name, lines, options, title]) => {
+  await load(name, lines, ...options)
+  expect(await stored('payload')).toEqual([JSON.stringify({ id: '1', title })])
+})
+
+const orders = ['{"n":1}', '{"n":"Ste', '{"n":3}']
+
+test('a cut-off line of JSON is a bad row, and the printed command continues at it', async () => {
+  const { stderr } = await load('in.jsonl', orders)
+  expect(stderr).toMatch(/--resume.*Line 2 .* is not valid JSON.*--skip-bad-rows/s)
+  const bad = join(folder, 'bad')
+  const { stdout } = await load('in.jsonl', orders, '--resume', '--bad-rows-file', bad)
+  expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 1, leftOut: 1 })
+  expect(await stored('payload')).toEqual([orders[0], orders[2]])
+})
+
+test('the printed options store such a line as text', async () => {
+  const { stderr } = await load('in.jsonl', orders.slice(1))
+  await load('in.jsonl', orders.slice(1), ...printedOptions(stderr))
+  expect(await stored('payload')).toEqual(orders.slice(1))
+})
+
+const account = (header: string): string[] => [
+  'day,in,out',
+  '2024-01-02,500,0',
+  header,
+  '2024-02-02,700,0',
+]
+
+test.for(['day,out,in', 'day,debit,credit', 'Day,In,Out,Text', 'in,out'])(
+  'the second header %s stops an import, also with --skip-bad-rows',
+  async (header) => {
+    const { code, stderr } = await load(
+      'in.csv',
+      account(header),
+      '--time-field',
+      'day',
+      '--skip-bad-rows',
+    )
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/Line 3 .* a second header/)])
+    expect(await stored('payload')).toEqual([])
+  },
+)
+
+test.for<[string, ...string[]]>([
+  ['day,in,out'],
+  ['\ufeff"day","in","out"'],
+  ['day,in,out', '--columns', 'day,in,out'],
+])('the repeated header %j is skipped', async ([header, ...options]) => {
+  const { stderr } = await load('in.csv', account(header), '--time-field', 'day', ...options)
+  expect(stderr.match(/repeats the names/g)).toHaveLength(1)
+  expect(await stored('payload')).toEqual([
+    '{"day":"2024-01-02","in":"500","out":"0"}',
+    '{"day":"2024-02-02","in":"700","out":"0"}',
+  ])
+})
+
+test.for<[string[], ...string[]]>([
+  [['name,value', 'age,3', 'name,Lotte']],
+  [['word', 'letter', 'word']],
+  [['day,in,out', '2024-01-02,in,out', '2024-01-03,out,in']],
+  [['left,right', 'up,down', 'right,left'], '--skip-lines', '1', '--columns', 'left,right'],
+])('rows with names as values are data: %j', async ([lines, ...options]) => {
+  await load('in.csv', lines, ...options)
+  expect(await stored('payload')).toHaveLength(2)
+})
