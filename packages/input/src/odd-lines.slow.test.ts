@@ -516,3 +516,8 @@ test.each(['2024-03-01,Total,12', 'all,Total for March 2024,EUR 12', 'Total of a
     expect(said).toContain('Line 4 of t.csv looks like a row of totals')
   },
 )
+
+test('the empty cells of a title tell the delimiter, although each other line has a comma', async () => {
+  const { events } = await read('t.csv', 'Report;;\nname;price, net;city\nAnna;1,5;Ulm\n', Infinity)
+  expect(events).toEqual(['{"name":"Anna","price, net":"1,5","city":"Ulm"}'])
+})

@@ -98,6 +98,13 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
   const firstAt = top.findIndex(hasSeveralValues)
   const pairAt = data.findIndex((cells, at) => modelOf(cells, at) !== undefined)
   const first = data[Math.max(firstAt, 0)] ?? ['']
+  // A spreadsheet gives its titles and empty rows the width of the header.
+  const isPadded = all
+    .slice(
+      0,
+      all.findIndex(({ record }) => record === first),
+    )
+    .some(({ record }) => record.length === first.length && !hasSeveralValues(record))
   const model = pairAt === -1 ? first : modelOf(data[pairAt]!, pairAt)!
   const columns = Math.max(first.length, model.length)
   const endsEmpty = rows.every(({ record }) => isBlank(record[columns - 1] ?? ''))
@@ -105,14 +112,14 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
   const header = rows.find(({ record }) => whyNoHeader(record, width) === undefined)
   if (!isSpaced && options.hasHeader && header && hasSpaces(header, delimiter, options))
     return readingOf(sample, delimiter, { ...options, isSpaced: true })
-  // A header that begins like a comment is not among the data.
-  const above = header === undefined || data.includes(header.record) ? 0 : 1
+  // A header that begins like a comment is not among the data. With spaces, it is more likely a sentence.
+  const above = header === undefined || isSpaced || data.includes(header.record) ? 0 : 1
   const lead = above + leadOf(data.slice(data.indexOf(model) + 1), model)
   return {
     shape: { delimiter, lineEnd: lineEndOf(all), isSpaced, comment, literalQuotes, ...width },
     data,
     firstAt,
-    pairAt: pairAt !== -1 && lead > -footerLinesMax ? pairAt : undefined,
+    pairAt: pairAt === -1 || lead <= -footerLinesMax ? undefined : isPadded ? firstAt : pairAt,
     lead,
     splits: rows.some(({ record }) => record.length > 1),
   }
