@@ -2,9 +2,9 @@ import { PassThrough, Readable } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import type { InputError } from './input-error.js'
-import { openInput } from './input.js'
+import { openInput } from './bytes/input.js'
 import { type InputOptions, recordsOf } from './input-records.js'
-import { jsonObjectOf } from './json-fields.js'
+import { jsonObjectOf } from './events/json-fields.js'
 
 const lines = '{"a":1.0}\n{"a":"ä"}\n'
 

@@ -2,21 +2,21 @@
  * Splits an input into the parts that become events. Only this module recognises how an input is
  * written: its compression, its encoding, and whether it has lines, JSON documents or a table.
  */
-import { withoutComments } from './comment-lines.js'
-import { withoutLastLines } from './footer-lines.js'
-import type { Input } from './input.js'
+import { withoutComments } from './lines/comment-lines.js'
+import { withoutLastLines } from './lines/footer-lines.js'
+import type { Input } from './bytes/input.js'
 import { type InputFormat, formatOfName } from './input-format.js'
-import { withoutFragments } from './json-fragments.js'
-import type { BadRow, InputRecord } from './input-record.js'
-import { jsonRecordsOf } from './json-records.js'
+import { withoutFragments } from './json/json-fragments.js'
+import type { BadRow, InputRecord } from './records/input-record.js'
+import { jsonRecordsOf } from './json/json-records.js'
 import { InputError } from './input-error.js'
-import { withoutBrokenJson } from './json-lines.js'
-import { linesOf } from './lines.js'
-import { withoutFirstLines } from './skipped-lines.js'
-import { recognizeText } from './recognized-text.js'
-import { tableRecordsOf } from './table-records.js'
-import { type TextOptions, describingBytesMax, lineBytesMax } from './text-options.js'
-import { bytesEncoding, utf8TextOf } from './utf8-text.js'
+import { withoutBrokenJson } from './json/json-lines.js'
+import { linesOf } from './lines/lines.js'
+import { withoutFirstLines } from './lines/skipped-lines.js'
+import { recognizeText } from './json/recognized-text.js'
+import { tableRecordsOf } from './tables/table-records.js'
+import { type TextOptions, describingBytesMax, lineBytesMax } from './records/text-options.js'
+import { bytesEncoding, utf8TextOf } from './bytes/utf8-text.js'
 
 /** Options that say how an input is written if that cannot be detected. */
 export interface InputOptions {

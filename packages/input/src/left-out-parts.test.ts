@@ -4,8 +4,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { InputError } from './input-error.js'
 import { type InputOptions, recordsOf } from './input-records.js'
-import { openInput } from './input.js'
-import { tableRowsOf } from './table-rows.js'
+import { openInput } from './bytes/input.js'
+import { tableRowsOf } from './tables/table-rows.js'
 
 const { signal } = new AbortController()
 

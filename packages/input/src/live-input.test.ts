@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { expect, test } from 'vitest'
 import { type InputOptions, recordsOf } from './input-records.js'
-import { openInput } from './input.js'
+import { openInput } from './bytes/input.js'
 
 const row = (room: string): string => `{"room":"${room}","degrees":"4"}`
 

@@ -111,19 +111,19 @@ export const mutants: Mutant[] = [
   {
     name: 'a western zone misses a change of its clocks in the evening',
     promise: 'Input is not taken for something else',
-    file: 'packages/input/src/local-times.ts',
+    file: 'packages/input/src/times/local-times.ts',
     before: 'this.#offsetMsOn(day + 2)',
     after: 'this.#offsetMsOn(day + 1)',
-    tests: ['packages/input/src/time-format.test.ts'],
+    tests: ['packages/input/src/times/time-format.test.ts'],
     title: 'America/',
   },
   {
     name: 'an eastern zone misses a change of its clocks in the morning',
     promise: 'Input is not taken for something else',
-    file: 'packages/input/src/local-times.ts',
+    file: 'packages/input/src/times/local-times.ts',
     before: 'this.#offsetMsOn(day - 1)',
     after: 'this.#offsetMsOn(day)',
-    tests: ['packages/input/src/time-format.test.ts'],
+    tests: ['packages/input/src/times/time-format.test.ts'],
     title: 'Pacific/Auckland reads',
   },
 ]

@@ -9,7 +9,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a line within a quoted value counts as a comment',
     promise,
-    file: 'packages/input/src/table-rows.ts',
+    file: 'packages/input/src/tables/table-rows.ts',
     before: "this.error ? more[at]! : ''",
     after: "''",
     tests: parts,
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a document without the named array is passed over',
     promise,
-    file: 'packages/input/src/json-records.ts',
+    file: 'packages/input/src/json/json-records.ts',
     before: 'line: this.#line, hasArray: false',
     after: 'line: this.#line, hasArray: this.#document.hasArray',
     tests: parts,
@@ -34,7 +34,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a resumed import takes shifted rows for edited ones',
     promise,
-    file: 'packages/input/src/imported-events.ts',
+    file: 'packages/input/src/resuming/imported-events.ts',
     before: "row.time !== undefined && kind !== 'shifted'",
     after: "kind !== 'shifted'",
     tests: imports,

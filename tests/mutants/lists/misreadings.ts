@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the labels of rows replace a column with the same name',
     promise,
-    file: 'packages/input/src/table-header.ts',
+    file: 'packages/input/src/tables/table-header.ts',
     before: 'while (names.includes(name))',
     after: 'while (names.length === 0)',
     tests: tables,
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a row with its own time counts as totals',
     promise,
-    file: 'packages/input/src/totals-row.ts',
+    file: 'packages/input/src/tables/totals-row.ts',
     before: 'cells.some(isMoment)',
     after: 'cells.every(isMoment)',
     tests: tables,

@@ -71,9 +71,9 @@ export const mutants: Mutant[] = [
   {
     name: 'the day number of a spreadsheet becomes a time in 1970',
     promise: 'Input is not taken for something else',
-    file: 'packages/input/src/field-time.ts',
+    file: 'packages/input/src/times/field-time.ts',
     before: 'if (other !== undefined) return',
     after: 'if (other === null) return',
-    tests: ['packages/input/src/field-time.test.ts'],
+    tests: ['packages/input/src/events/field-time.test.ts'],
   },
 ]

@@ -1,0 +1,183 @@
+/**
+ * Decides what an import does with each event: skip it because an earlier run has appended it, append it, or refuse to
+ * append it a second time. An import stores nothing but its events, so the plan compares the input with the log.
+ */
+import { type EventLogApi, type TopicDescription, isGoetheError } from '@goethe/core'
+import { dateText } from '../times/field-time.js'
+import { type ComparisonOptions, ImportedEvents } from './imported-events.js'
+import { InputError } from '../input-error.js'
+import type { InputEvent } from '../events/new-event.js'
+import { millisecondOf } from '../events/row-content.js'
+import { refusingRepeats } from './repeated-rows.js'
+import { StoredRows } from './stored-rows.js'
+import { mayBeTrimmed, resumeAdvice, trimError } from './trimmed-rows.js'
+
+interface ImportPlanOptions extends ComparisonOptions {
+  /** The log may have events from an earlier run of this import. */
+  resume: boolean
+  /** Like `resume`, but the import began when this id was the last one of the log. */
+  resumeAfter?: bigint | undefined
+  /** The existing events come from elsewhere. With `resume`, only a row that equals an event is skipped. */
+  add: boolean
+  /** Gets a note about a result that the user may not intend, before the next event is appended. */
+  onNote?: (note: string) => Promise<void>
+  /** Returns advice if the time of the last event goes back only because the clocks have changed. */
+  adviceOnOrder?: () => string | undefined
+}
+
+/** Takes the next row of a topic, and tells whether the log has it. */
+type RowTest = (row: InputEvent, place: string) => Promise<boolean>
+
+interface TopicProgress {
+  /** The topic's last sequence after the events so far, unless others append to it. */
+  sequence: number
+  /** Undefined if all rows are new. */
+  readonly has: RowTest | undefined
+}
+
+type Expected = number | undefined
+
+export class ImportPlan {
+  skipped = 0
+  readonly #log: EventLogApi | undefined
+  readonly #options: ImportPlanOptions
+  readonly #topics = new Map<string, TopicProgress>()
+  readonly #imported: ImportedEvents[] = []
+  readonly #noted = new Set<'present' | 'doubt'>()
+  #lastTime = 0n
+  #isSorted = true
+
+  /** Without a log, the plan is that of an import into a new one. */
+  constructor(log: EventLogApi | undefined, options: ImportPlanOptions) {
+    this.#log = log
+    this.#options = options
+  }
+
+  /**
+   * Returns the sequence that the topic should have before the event, or undefined to skip the event. Most events need
+   * no promise, which would take longer than all else.
+   */
+  expectationFor(event: InputEvent, place: string): Expected | Promise<Expected> {
+    const topic = this.#topics.get(event.topic)
+    const needsNote = event.time === undefined && !this.#noted.has('present')
+    if (topic === undefined || topic.has !== undefined || needsNote)
+      return this.#compare(event, place, topic)
+    this.#checkOrder(event, place)
+    return topic.sequence++
+  }
+
+  /** Call this after the last event. It throws if nothing has confirmed the last skipped rows of a topic. */
+  async end(): Promise<void> {
+    for (const imported of this.#imported) await imported.end()
+  }
+
+  async #compare(event: InputEvent, place: string, known?: TopicProgress): Promise<Expected> {
+    const topic = known ?? (await this.#begin(event))
+    if (await topic.has?.(event, place)) {
+      this.skipped++
+      this.#goesBackFirst(event)
+      // The earlier run has had this note.
+      this.#noted.add('present')
+      return undefined
+    }
+    if (event.time === undefined) {
+      const note = `${place} gets the present time, as does each event without a time of its own. To keep the times of the input, name their field with --time-field`
+      await this.#noteOnce('present', note)
+    }
+    this.#checkOrder(event, place)
+    return topic.sequence++
+  }
+
+  async #begin(first: InputEvent): Promise<TopicProgress> {
+    const stored = await this.#log
+      ?.describe(first.topic, { consistency: 'linearizable' })
+      .catch((error: unknown) => {
+        if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return undefined
+        throw error
+      })
+    const has = stored && (await this.#testFor(stored, first))
+    const topic = { sequence: stored?.last.sequence ?? 0, has }
+    this.#topics.set(first.topic, topic)
+    return topic
+  }
+
+  async #testFor(stored: TopicDescription, first: InputEvent): Promise<RowTest | undefined> {
+    const log = this.#log!
+    const { resume, resumeAfter, add } = this.#options
+    const hasTime = first.time !== undefined
+    if (!resume && (resumeAfter === undefined || stored.last.id <= resumeAfter)) {
+      if (add) return undefined
+      if (!hasTime) throw this.#usedTopicError(stored)
+      if (resumeAfter === undefined) return refusingRepeats(log, stored, this.#options)
+      return refusingTrimmed(stored, equalRowTest(log, stored, 0n))
+    }
+    if (resume && add && hasTime) return equalRowTest(log, stored, resumeAfter ?? 0n)
+    const imported = await ImportedEvents.open(log, stored, {
+      ...this.#options,
+      startId: resumeAfter ?? 0n,
+      onDoubt: (note) => this.#noteOnce('doubt', note),
+    })
+    if (imported.isOlderThanImport && !add && !hasTime) throw this.#usedTopicError(stored)
+    this.#imported.push(imported)
+    return (row, place) => imported.has(row, place)
+  }
+
+  #usedTopicError({ topic, last }: TopicDescription): InputError {
+    const mayResume = this.#options.resumeAfter === undefined && this.#topics.size === 0
+    return new InputError(
+      `The topic ${topic} already has events, up to #${last.sequence}, and rows without a time cannot be told from them`,
+      {
+        advice:
+          (mayResume ? 'To continue an interrupted import, pass --resume. ' : '') +
+          'To append to other events, pass --add',
+        concernsAllRows: true,
+      },
+    )
+  }
+
+  async #noteOnce(kind: 'present' | 'doubt', note: string): Promise<void> {
+    if (this.#noted.has(kind)) return
+    this.#noted.add(kind)
+    await this.#options.onNote?.(note)
+  }
+
+  /** A sorted input that goes back when the clocks do has reached the second pass of that hour, so its time is wrong. */
+  #checkOrder(event: InputEvent, place: string): void {
+    const advice = this.#goesBackFirst(event) ? this.#options.adviceOnOrder?.() : undefined
+    if (advice === undefined) return
+    const fault = `${place} has the time ${dateText(event.time!)}, which is before that of the row above it`
+    throw new InputError(fault, { advice })
+  }
+
+  /** Takes each event. Returns true for the first one that is older than the one before it. */
+  #goesBackFirst({ time }: InputEvent): boolean {
+    if (time === undefined || !this.#isSorted) return false
+    this.#isSorted = time >= this.#lastTime
+    this.#lastTime = time
+    return !this.#isSorted
+  }
+}
+
+function refusingTrimmed(stored: TopicDescription, has: RowTest): RowTest {
+  return async (row, place) => {
+    if (await has(row, place)) return true
+    if (mayBeTrimmed(stored, row)) throw trimError(stored, place, resumeAdvice)
+    return false
+  }
+}
+
+/** Makes no guess about rows that are trimmed or edited. */
+function equalRowTest(log: EventLogApi, stored: TopicDescription, afterId: bigint): RowTest {
+  const rows = new StoredRows(log, stored, afterId)
+  return async (row, place) => {
+    if (row.time !== undefined) return (await rows.take(row, millisecondOf(row.time))) !== undefined
+    throw new InputError(
+      `${place} has no time, so the command cannot tell whether the log has it`,
+      {
+        advice:
+          'Pass --resume alone, or remove the imported rows from the input and pass only --add',
+        concernsAllRows: true,
+      },
+    )
+  }
+}

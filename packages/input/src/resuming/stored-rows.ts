@@ -1,0 +1,126 @@
+/**
+ * Finds the rows of an input among the events of a topic, by their time and content. So neither the order of the input
+ * nor other events in the topic matter. Each event stands for one row, because an input may have equal rows.
+ *
+ * It reads only the periods in which the input has rows, each once, and keeps a digest of each event until a row takes it.
+ */
+import type { EventLogApi, LogEvent, ReadOptions, TopicDescription } from '@goethe/core'
+import { futureTimeMsMax } from '@goethe/core/internal'
+import type { InputEvent } from '../events/new-event.js'
+import { digestOf, millisecondOf } from '../events/row-content.js'
+
+/** A period has at least this many events, unless it is the last one. */
+const periodEventsMin = 5000
+
+interface Period {
+  readonly startMs: number
+  /** The sequences of the events that no row has taken, by their digests. Several are in descending order. */
+  sequences?: Map<number, number | number[]>
+}
+
+export class StoredRows {
+  readonly #log: EventLogApi
+  readonly #stored: TopicDescription
+  readonly #afterId: bigint
+  /** No event has a later time. */
+  readonly #endMs: number
+  #periods: Period[] | undefined
+
+  /** Only the events after `afterId` count, up to the last one of the description. */
+  constructor(log: EventLogApi, stored: TopicDescription, afterId: bigint) {
+    this.#log = log
+    this.#stored = stored
+    this.#afterId = afterId
+    this.#endMs = millisecondOf(stored.last.id) + futureTimeMsMax
+  }
+
+  /** Returns the sequence of the first free event that equals the row, or that has its time and is redacted. */
+  async take(row: InputEvent, timeMs: number): Promise<number | undefined> {
+    if (timeMs > this.#endMs) return undefined
+    const periods = (this.#periods ??= await this.#listPeriods())
+    const index = indexAt(periods, timeMs)
+    const period = periods[index]
+    if (period === undefined) return undefined
+    const sequences = (period.sequences ??= await this.#load(period, periods[index + 1]))
+    if (sequences.size === 0) return undefined
+    return takeFirst(sequences, digestOf(timeMs, row)) ?? takeFirst(sequences, redactedKey(timeMs))
+  }
+
+  /** Returns an event that passes a test, and whose time is at most `distanceMs` away. */
+  async findNear(
+    timeMs: number,
+    distanceMs: number,
+    test: (event: LogEvent) => boolean,
+  ): Promise<LogEvent | undefined> {
+    if (timeMs - distanceMs > this.#endMs) return undefined
+    const since = new Date(Math.max(timeMs - distanceMs, 0))
+    for await (const events of this.#read({ since, until: new Date(timeMs + distanceMs + 1) })) {
+      const found = events.find(test)
+      if (found !== undefined) return found
+    }
+    return undefined
+  }
+
+  async #listPeriods(): Promise<Period[]> {
+    const { topic, count } = this.#stored
+    if (count <= periodEventsMin) return [{ startMs: 0 }]
+    const periods: Period[] = []
+    let events = Infinity
+    for (const bucket of await this.#log.histogram(topic)) {
+      if (events >= periodEventsMin) {
+        periods.push({ startMs: Math.max(bucket.start.getTime(), 0) })
+        events = 0
+      }
+      events += bucket.count
+    }
+    return periods
+  }
+
+  async #load(period: Period, next: Period | undefined): Promise<Map<number, number | number[]>> {
+    const sequences = new Map<number, number | number[]>()
+    const until = new Date(next?.startMs ?? this.#endMs + 1)
+    const isAll = period.startMs === 0 && next === undefined
+    for await (const events of this.#read(
+      isAll ? {} : { since: new Date(period.startMs), until },
+    )) {
+      for (const event of events) {
+        const timeMs = event.time.getTime()
+        const key = event.redacted ? redactedKey(timeMs) : digestOf(timeMs, event)
+        const earlier = sequences.get(key)
+        if (Array.isArray(earlier)) earlier.push(event.sequence)
+        else sequences.set(key, earlier === undefined ? event.sequence : [earlier, event.sequence])
+      }
+    }
+    for (const several of sequences.values()) if (Array.isArray(several)) several.reverse()
+    return sequences
+  }
+
+  async *#read(period: ReadOptions): AsyncGenerator<LogEvent[]> {
+    const { topic, last } = this.#stored
+    const options: ReadOptions = { consistency: 'linearizable', ...period }
+    for await (const events of this.#log.read(topic, options).batches())
+      yield events.filter(({ id }) => id > this.#afterId && id <= last.id)
+  }
+}
+
+/** No digest is negative. */
+function redactedKey(timeMs: number): number {
+  return -1 - timeMs
+}
+
+function takeFirst(sequences: Map<number, number | number[]>, key: number): number | undefined {
+  const found = sequences.get(key)
+  if (!Array.isArray(found) || found.length === 1) sequences.delete(key)
+  return Array.isArray(found) ? found.pop() : found
+}
+
+/** Returns the index of the last period that begins at or before a time, or -1. */
+function indexAt(periods: readonly Period[], timeMs: number): number {
+  let [low, high] = [0, periods.length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (periods[middle]!.startMs <= timeMs) low = middle + 1
+    else high = middle
+  }
+  return low - 1
+}

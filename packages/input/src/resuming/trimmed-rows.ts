@@ -1,0 +1,28 @@
+/** A trimmed event cannot be compared with a row. Only the row's time can show that it is new. */
+import type { TopicDescription } from '@goethe/core'
+import { futureTimeMsMax } from '@goethe/core/internal'
+import { InputError } from '../input-error.js'
+import type { InputEvent } from '../events/new-event.js'
+import { millisecondOf } from '../events/row-content.js'
+
+/** No trimmed event has a later id than the first remaining one, and a time is at most a minute after its id. */
+export function mayBeTrimmed({ first, last }: TopicDescription, { time }: InputEvent): boolean {
+  if (first?.sequence === 1) return false
+  if (time === undefined) return true
+  return millisecondOf(time) <= millisecondOf((first ?? last).id) + futureTimeMsMax
+}
+
+/** An import has come to a row that a trim may have removed. */
+export class TrimmedRowError extends InputError {}
+
+export function trimError({ topic }: TopicDescription, place: string, advice: string): InputError {
+  return new TrimmedRowError(
+    `A trim has removed events of ${topic}, so the command cannot tell whether it has imported ${place}`,
+    { advice, concernsAllRows: true },
+  )
+}
+
+/** For a resumed import. */
+export const resumeAdvice =
+  'If the rows have times, pass --resume --add, which appends each row that the log lacks, also a trimmed one. ' +
+  'Otherwise remove the imported rows from the input, and pass only --add'

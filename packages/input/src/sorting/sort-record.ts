@@ -1,0 +1,64 @@
+/**
+ * An event as a sort keeps it. The header has the event's time, the size of the record and the offset of the payload.
+ * The other fields follow as JSON, and the payload comes last.
+ */
+import { EventAttributes } from '@goethe/core/internal'
+import type { InputEvent } from '../events/new-event.js'
+
+/** An event with its place in the input, such as `Line 3 of events.ndjson`. */
+export interface PlacedEvent {
+  event: InputEvent
+  place: string
+}
+
+type Fields = [
+  topic: string,
+  place: string,
+  keepRecords: boolean,
+  attributes: [type: string | null, tags: readonly string[], metadataJson: string | null] | null,
+]
+
+const sizeAt = 8
+const payloadOffsetAt = 12
+export const headerBytes = 16
+
+export function encodeRecord(time: bigint, { event, place }: PlacedEvent): Buffer {
+  const { topic, payload, attributes, keepRecords = false } = event
+  const json = JSON.stringify([
+    topic,
+    place,
+    keepRecords,
+    attributes ? [attributes.type ?? null, attributes.tags, attributes.metadataJson ?? null] : null,
+  ] satisfies Fields)
+  const payloadAt = headerBytes + Buffer.byteLength(json)
+  const record = Buffer.allocUnsafe(payloadAt + payload.length)
+  record.writeBigUInt64LE(time)
+  record.writeUInt32LE(record.length, sizeAt)
+  record.writeUInt32LE(payloadAt, payloadOffsetAt)
+  record.write(json, headerBytes)
+  record.set(payload, payloadAt)
+  return record
+}
+
+export function timeOfRecord(header: Buffer): bigint {
+  return header.readBigUInt64LE()
+}
+
+export function sizeOfRecord(header: Buffer): number {
+  return header.readUInt32LE(sizeAt)
+}
+
+export function decodeRecord(record: Buffer): PlacedEvent {
+  const payloadAt = record.readUInt32LE(payloadOffsetAt)
+  const json = record.toString('utf8', headerBytes, payloadAt)
+  const [topic, place, keepRecords, attributes] = JSON.parse(json) as Fields
+  const [type, tags, metadataJson] = attributes ?? []
+  const event: InputEvent = {
+    topic,
+    payload: record.subarray(payloadAt),
+    attributes: tags && new EventAttributes(type ?? undefined, tags, metadataJson ?? undefined),
+    time: timeOfRecord(record),
+    keepRecords: keepRecords || undefined,
+  }
+  return { event, place }
+}

@@ -1,0 +1,52 @@
+/** Gives each column of a header a unique name. */
+import { InputError } from '../input-error.js'
+import { RepeatedColumns } from '../records/repeated-columns.js'
+
+export const skipAdvice = 'If other lines precede the header, pass --skip-lines COUNT'
+
+export interface ColumnNames {
+  /** A column without a name has an empty one. */
+  readonly names: readonly string[]
+  readonly repeated: RepeatedColumns | undefined
+}
+
+/** Throws if the header seems to be a row. */
+export function columnNamesOf(
+  header: readonly string[],
+  place: string,
+  lastLine: number,
+): ColumnNames {
+  const names = header.map((name) => name.trim())
+  const value = names.find((name) => /^[-+]?[\d.,]*\d$/.test(name) && !/^(19|20)\d\d$/.test(name))
+  if (value === undefined) return numbered(names, place)
+  throw new InputError(`${place} must contain column names, but contains the value ${value}`, {
+    advice:
+      `If the table has no header, name its columns, as in --columns day,item,price. ${skipAdvice}. ` +
+      `To replace this header, pass --skip-lines ${lastLine} and --columns with ${names.length} names. ` +
+      'To store each line unchanged, pass --format lines',
+  })
+}
+
+/** The number always tells which repeat a column is. If another column has that name, `_` precedes it. */
+function numbered(written: readonly string[], place: string): ColumnNames {
+  const taken = new Set(written)
+  const freeName = (name: string, number: number): string => {
+    let free = `${name}_${number}`
+    while (taken.has(free)) free = `_${free}`
+    taken.add(free)
+    return free
+  }
+  const seen = new Set<string>()
+  const choices = new Map<string, string[]>()
+  const names = written.map((name) => {
+    if (name === '' || !seen.has(name)) {
+      seen.add(name)
+      return name
+    }
+    const own = choices.get(name) ?? [freeName(name, 1)]
+    choices.set(name, own)
+    own.push(freeName(name, own.length + 1))
+    return own.at(-1)!
+  })
+  return { names, repeated: choices.size === 0 ? undefined : new RepeatedColumns(choices, place) }
+}

@@ -1,0 +1,148 @@
+/** Reads as much of a table as it needs to know its delimiter and its header, because a pipe may be slow. */
+import { withoutComments } from '../lines/comment-lines.js'
+import { InputError } from '../input-error.js'
+import { type LookedAhead, lookAhead, withoutFirst } from '../bytes/look-ahead.js'
+import { type TableShape, shapeOfTable } from './table-delimiter.js'
+import { isAlwaysHeader } from './table-header.js'
+import type { Row } from './table-rows.js'
+import {
+  completeRowsOf,
+  dataRowsOf,
+  delimiters,
+  hasEnoughData,
+  isBlank,
+  sampleBytesMax,
+  sampleRows,
+} from './table-sample.js'
+
+export interface LayoutOptions {
+  /** The character between columns. Detected if undefined. */
+  delimiter?: string | undefined
+  /** The names of the columns, if the table has no header. */
+  columns?: readonly string[] | undefined
+  /** How many lines the caller has removed. If it is defined, no further title or comment precedes the table. */
+  skipLines?: number | undefined
+  /** The prefixes of the lines to leave out. */
+  comment?: readonly string[] | undefined
+  literalQuotes?: boolean | undefined
+  allowShortRows?: boolean | undefined
+  /** Receives a sentence about each part of the input that was left out, or that may be no data. */
+  onNote: (note: string) => Promise<void>
+}
+
+export interface TableLayout extends TableShape {
+  /** How many lines of the input precede `text`. */
+  readonly linesBefore: number
+  readonly text: AsyncIterable<Uint8Array>
+}
+
+/** If rows wait this long for the rest of the sample, the user learns why. */
+const patienceMs = 2000
+
+/** Further rows of a sample would cost time, and hardly ever change the result. */
+const comparedRowsMax = 200
+
+/** What has arrived of a table. */
+interface Start {
+  /** The delimiter that the user or the table's first line names. */
+  readonly delimiter: string | undefined
+  /** The size of that line. */
+  readonly bytesBefore: number
+  readonly text: string
+  readonly rows: readonly Row[]
+}
+
+export async function layoutOf(
+  source: AsyncIterable<Uint8Array>,
+  name: string,
+  options: LayoutOptions,
+): Promise<TableLayout> {
+  const { columns, skipLines, comment = [], literalQuotes } = options
+  // Many comments would fill the sample.
+  const table = comment.length > 0 ? withoutComments(source, comment, { isTable: true }) : source
+  const { start, all, isWhole, parsed } = await readSample(table, name, options)
+  const { delimiter, bytesBefore, text, rows } = parsed
+  if (options.allowShortRows && delimiter === undefined) {
+    throw new InputError(`With --allow-short-rows, the delimiter of ${name} cannot be detected`, {
+      advice: "Pass --delimiter ',' or ';' or tab",
+      fault: 'options',
+    })
+  }
+  const end = dataRowsOf(rows)[comparedRowsMax]
+  const compared = end === undefined ? rows : rows.slice(0, rows.indexOf(end))
+  const sample = (!isWhole && compared.map(({ raw }) => raw).join('')) || text
+  const shape = shapeOfTable(sample, delimiter, {
+    comment,
+    literalQuotes,
+    hasNoTitles: (columns ?? skipLines) !== undefined,
+    hasHeader: columns === undefined,
+  })
+  if (shape === undefined) {
+    throw new InputError(`The delimiter of ${name} cannot be detected`, {
+      advice:
+        "Pass --delimiter ',' or ';' or tab, and --skip-lines COUNT if other lines precede the header. If it is not a table, pass --format lines",
+    })
+  }
+  if (
+    shape.columns === 1 &&
+    start.length >= sampleBytesMax &&
+    rows.length > 0 &&
+    dataRowsOf(rows).length === 0
+  ) {
+    throw new InputError(`${name} begins with too many comments to find its header`, {
+      advice:
+        'Remove the comments, or pass --skip-lines COUNT or --comment PREFIX. To store each line unchanged, pass --format lines',
+    })
+  }
+  const linesBefore = (skipLines ?? 0) + (bytesBefore === 0 ? 0 : 1)
+  return { linesBefore, text: withoutFirst(bytesBefore, all), ...shape }
+}
+
+async function readSample(
+  source: AsyncIterable<Uint8Array>,
+  name: string,
+  options: LayoutOptions,
+): Promise<LookedAhead & { parsed: Start }> {
+  let parsed = startOf(Buffer.of(), options)
+  let timer: NodeJS.Timeout | undefined
+  try {
+    const looked = await lookAhead(source, (start) => {
+      parsed = startOf(start, options)
+      const { delimiter, rows } = parsed
+      if (start.length >= sampleBytesMax || hasEnoughData(rows)) return true
+      const filled = rows.filter(({ raw }) => !isBlank(raw))
+      if (filled.length === 0) return false
+      // An LF may still follow a CR.
+      const knowsLineEnd = filled.length > 1 || !parsed.text.endsWith('\r')
+      if (delimiter !== undefined && knowsLineEnd && needsNoSample(filled[0]!, options)) return true
+      timer ??= setTimeout(() => void options.onNote(waitingNote(name, delimiter)), patienceMs)
+      return false
+    })
+    return { parsed, ...looked }
+  } finally {
+    clearTimeout(timer)
+  }
+}
+
+/** Whether no later row can change how the table is read. So the result does not depend on the timing of a pipe. */
+function needsNoSample({ record }: Row, { columns, skipLines }: LayoutOptions): boolean {
+  return columns !== undefined || isAlwaysHeader(record, skipLines !== undefined)
+}
+
+function waitingNote(name: string, delimiter: string | undefined): string {
+  const [unknown, option] =
+    delimiter === undefined
+      ? ['delimiter', "--delimiter, such as --delimiter ','"]
+      : ['header', '--skip-lines with the number of lines above the header, which may be 0']
+  return `The command waits for ${sampleRows + 1} lines of ${name} to detect its ${unknown}. To append each row at once, pass ${option}`
+}
+
+/** Excel reads the delimiter from a first line such as `sep=;`. */
+function startOf(start: Uint8Array, options: LayoutOptions): Start {
+  const all = String(start)
+  const [first = '', named] = /^sep=(.)(?:\1*|[,;|\t ]*)(?:\r{0,2}\n|\r|$)/i.exec(all) ?? []
+  const text = all.slice(first.length)
+  const delimiter = options.delimiter ?? named
+  const rows = completeRowsOf(text, delimiter === undefined ? delimiters : [delimiter], options)
+  return { delimiter, bytesBefore: Buffer.byteLength(first), text, rows }
+}

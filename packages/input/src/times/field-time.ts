@@ -1,0 +1,257 @@
+import {
+  type ParsedText,
+  calendarDatesOfDigits,
+  datePartsOf,
+  timeOfParts,
+  timeOfText,
+} from '@goethe/core/internal'
+import { InputError } from '../input-error.js'
+import { LocalTimes, type OrderOptions } from './local-times.js'
+import {
+  type Digits,
+  type TimeCount,
+  digitsOf,
+  timeCounts,
+  timeOfCount,
+  unixCountOf,
+} from './number-times.js'
+import { formatsAdvice, hasOtherReading } from './time-format-advice.js'
+import { TimeFormat, type WrittenDate } from './time-format.js'
+import { offsetsMsOfName, zonesNeededFor } from './zone-names.js'
+
+/** Options that say how the times of an input are written. */
+export interface TimeOptions extends OrderOptions {
+  /** The form of all times, with the directives of strptime: `%d.%m.%Y %H:%M`, or a count such as `unix-ms`. Default: ISO 8601, or UNIX time. */
+  timeFormat?: string
+  /** The zone of times that have no offset, such as `Europe/Berlin` or `-07:00`. Default: UTC. */
+  timeZone?: string
+}
+
+/** Writes a time for a message. */
+export function dateText(time: bigint): string {
+  return new Date(Number(time / 1_000_000n)).toISOString()
+}
+
+/**
+ * Parses the times in one field of an input, and returns UNIX nanoseconds. Without a format, the field holds a date or a
+ * UNIX time. Numbers with more digits than JavaScript keeps must be passed as text or bigint.
+ *
+ * Some numbers may mean something else, such as 46083 or 230324183000. They are refused, unless an earlier number of
+ * their size has shown that the input has UNIX times.
+ */
+export class FieldTimes {
+  readonly #onEarly: (time: bigint) => void
+  readonly #format: TimeFormat | undefined
+  readonly #count: TimeCount | undefined
+  readonly #localTimes: LocalTimes | undefined
+  /** The numbers of digits that UNIX times have had. All times before March 1973 count as 8. */
+  readonly #unixLengths = new Set<number>()
+  #hasTimes = false
+
+  /** `onEarly` gets the first UNIX time before March 1973, as a simulation has them. Throws for a wrong format or zone. */
+  constructor(onEarly: (time: bigint) => void, options: TimeOptions = {}) {
+    const { timeFormat, timeZone } = options
+    this.#onEarly = onEarly
+    const countName = timeFormat === '%s' ? 'unix-s' : timeFormat
+    this.#count = timeCounts.find(({ name }) => name === countName)
+    this.#format = timeFormat === undefined || this.#count ? undefined : new TimeFormat(timeFormat)
+    this.#localTimes = timeZone === undefined ? undefined : new LocalTimes(timeZone, options)
+    if (timeZone === undefined) refuseIgnoredZone(this.#format)
+  }
+
+  /** Says how many of the times so far fell into a change of the clocks. */
+  get notes(): string[] {
+    return this.#localTimes?.notes ?? []
+  }
+
+  /** Whether the last time lies before the previous one only because it was taken for the first pass of a repeated hour. */
+  get hasGoneBack(): boolean {
+    return this.#localTimes?.hasGoneBack ?? false
+  }
+
+  /** Takes the times in the order of their rows. */
+  of(value: unknown, topic?: string): ParsedText<bigint> {
+    const time = isScalar(value) ? this.#ofText(String(value).trim(), topic) : outOfRange
+    this.#hasTimes ||= 'value' in time
+    return time
+  }
+
+  /** Returns `adviceOn` for later, with what is known now. */
+  lazyAdviceOn(value: unknown): () => string {
+    const hasTimes = this.#hasTimes
+    return () => this.adviceOn(value, hasTimes)
+  }
+
+  /** Says what the user can do about a value that `of` has refused. That is slow, because it tries many formats. */
+  adviceOn(value: unknown, hasTimes = this.#hasTimes): string {
+    const text = isScalar(value) ? String(value).trim() : ''
+    const correct = 'Correct or remove the row. --dry-run lists such rows'
+    const leaveOut =
+      'To leave out comments or a footer, pass --comment PREFIX or --skip-footer COUNT'
+    if (!/\d/.test(text)) return `${correct}. ${leaveOut}`
+    const digits = digitsOf(text)
+    if (digits?.mayBeRounded && (this.#format ?? this.#count) === undefined) {
+      return `Export the times as dates, or with all their digits. If the number is exact, pass --time-format ${unixCountOf(digits).name}`
+    }
+    const parts = this.#partsOf(text)
+    const wall = parts && timeOfParts(parts)
+    if (wall !== undefined && 'value' in wall) {
+      const name = parts!.zoneName
+      if (name !== undefined && 'expected' in this.#offsetMsOf(name, wall.value)) {
+        return this.#localTimes === undefined
+          ? `Pass ${zonesNeededFor(name)
+              .map((zone) => `--time-zone ${zone}`)
+              .join(' or ')}`
+          : `Correct --time-zone. If the input uses ${name} for any local time, write it into --time-format in place of %Z`
+      }
+      if (this.#localTimes?.isRepeated(wall.value)) return this.#localTimes.adviceOnOrder
+      return 'An id cannot hold this time. Remove such rows, or leave out --time-field: the events then get the present time'
+    }
+    const formats = formatsAdvice(text, this.#localTimes !== undefined)
+    if (hasTimes) {
+      if (formats === undefined) return `${correct}. ${leaveOut}`
+      return `${correct}. If the earlier rows were misread, use a new log and pass ${formats}`
+    }
+    const zone = this.#localTimes === undefined && !/%z/i.test(formats ?? '')
+    return (
+      (formats === undefined
+        ? "Correct the row, or describe its time with --time-format, such as '%d.%m.%Y %H:%M'. Months need numbers or English names"
+        : `Pass ${formats}`) +
+      (zone ? '. For local times, also pass --time-zone ZONE' : '') +
+      (formats === undefined ? `. ${leaveOut}` : '')
+    )
+  }
+
+  #partsOf(text: string): WrittenDate | undefined {
+    if (this.#count !== undefined) return undefined
+    return this.#format === undefined ? datePartsOf(text) : this.#format.partsOf(text)
+  }
+
+  #ofText(text: string, topic: string | undefined): ParsedText<bigint> {
+    const parts = this.#partsOf(text)
+    if (parts === undefined && this.#format !== undefined) {
+      return { expected: `a date in the form '${this.#format.text}'` }
+    }
+    const written = parts === undefined ? this.#ofNumber(text) : timeOfParts(parts)
+    if ('expected' in written) return written
+    let time = written.value
+    let isLocal = parts === undefined ? this.#count?.isLocal : parts.offsetMinutes === undefined
+    if (parts?.zoneName !== undefined) {
+      const offset = this.#offsetMsOf(parts.zoneName, time)
+      if ('expected' in offset) return offset
+      isLocal = offset.value === undefined
+      time -= BigInt(offset.value ?? 0) * 1_000_000n
+    }
+    const zone = this.#localTimes
+    if (zone === undefined) return withinRange({ value: time })
+    if (time < -dayNs || time > timeEnd) return outOfRange
+    return withinRange(isLocal ? zone.timeOf(time, topic) : { value: zone.follow(time, topic) })
+  }
+
+  /** The zone of the options chooses among the meanings of a name. For an unknown name, it decides alone. */
+  #offsetMsOf(name: string, local: bigint): ParsedText<number | undefined> {
+    const offsetsMs = offsetsMsOfName(name)
+    const zone = this.#localTimes
+    if (zone === undefined) {
+      if (offsetsMs.length === 1) return { value: offsetsMs[0] }
+      return { expected: `a time with a known offset, which ${name} does not tell` }
+    }
+    const value = offsetsMs.find((offsetMs) => zone.hasOffset(local, offsetMs))
+    if (value !== undefined || offsetsMs.length === 0) return { value }
+    return { expected: `a time of the zone in --time-zone, whose clocks did not show ${name} then` }
+  }
+
+  #ofNumber(text: string): ParsedText<bigint> {
+    const digits = digitsOf(text)
+    if (this.#count !== undefined) {
+      if (digits !== undefined) return { value: timeOfCount(digits, this.#count) }
+      return { expected: `a number in the form '${this.#count.name}'` }
+    }
+    if (digits === undefined) {
+      const other = /^\d{1,8},\d+$/.test(text) && otherMeaningOf(text.replace(',', '.'))
+      return other ? { expected: other } : timeOfText(text)
+    }
+    const length = Math.max(digits.whole.length, earlyLengthMax)
+    const isKnown = this.#unixLengths.has(length)
+    const expected = calendarMeaningOf(digits) ?? (isKnown ? undefined : doubtAbout(digits))
+    if (expected !== undefined) return { expected }
+    const value = timeOfCount(digits, unixCountOf(digits))
+    if (isKnown) return { value }
+    if (length === earlyLengthMax) this.#onEarly(value)
+    // Loggers write zeros for a missing date.
+    if (length === earlyLengthMax || digits.whole[0] !== '0') this.#unixLengths.add(length)
+    return { value }
+  }
+}
+
+/** Without a zone, the times of such a format would count as UTC. */
+function refuseIgnoredZone(format: TimeFormat | undefined): void {
+  if (format?.ignoredZone === undefined) return
+  const { text, ignoredZone } = format
+  const isOffset = /^[+-]/.test(ignoredZone)
+  const better = `--time-format '${text.replace(ignoredZone, isOffset ? '%z' : '%Z')}'`
+  const zones = isOffset ? [] : zonesNeededFor(ignoredZone)
+  const choices =
+    zones.length === 0 ? [better] : zones.map((zone) => `${better} --time-zone ${zone}`)
+  throw new InputError(
+    `--time-format '${text}' has the zone ${ignoredZone} as fixed text, so it would read the times as UTC`,
+    {
+      advice: `Pass ${choices.join(', or ')}`,
+      fault: 'options',
+    },
+  )
+}
+
+/** A number below 100 million is a UNIX time before March 1973. */
+const earlyLengthMax = 8
+
+/** 20190503 probably means a date. A short number with a fraction may also be the seconds of a simulation. */
+function calendarMeaningOf({ whole, fraction }: Digits): string | undefined {
+  const dates = fraction === '' || whole.length > earlyLengthMax ? calendarDatesOfDigits(whole) : []
+  return dates.length === 0 ? undefined : `a date such as ${dates.join(' or ')}`
+}
+
+/** Says what the first number of its size should be, if it may be no UNIX time. */
+function doubtAbout(digits: Digits): string | undefined {
+  const { whole, fraction, mayBeRounded } = digits
+  if (whole.length <= earlyLengthMax) return otherMeaningOf(`${whole}.${fraction}`)
+  if (mayBeRounded)
+    return 'a number with all its digits, which one with this exponent has probably lost'
+  return hasOtherReading(digits) ? 'a time with only one meaning' : undefined
+}
+
+/** Ways to count days, each with its number for 1 January 1970. */
+const dayCounts = [
+  ['the day number of a spreadsheet', 25_569],
+  ['a Julian day', 2_440_587.5],
+] as const
+
+/** The days from 1970 to 2099. */
+const recentDays = 47_482
+
+/** Says how to write the date that a small number may mean. */
+function otherMeaningOf(number: string): string | undefined {
+  for (const [name, start] of dayCounts) {
+    const days = Number(number) - start
+    if (days < 0 || days >= recentDays) continue
+    const date = new Date(Math.round(days * 86_400) * 1000).toISOString().slice(0, 19)
+    return `a date such as ${date}, if it is ${name}. Export the times as text in this form`
+  }
+  const dates = calendarDatesOfDigits(number.split('.')[0]!)
+  return dates.length === 0 ? undefined : `a date such as ${dates.join(' or ')}`
+}
+
+function isScalar(value: unknown): value is string | number | bigint {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint'
+}
+
+/** One more than the highest possible id. */
+const timeEnd = 2n ** 64n - 1n
+
+const dayNs = 86_400_000_000_000n
+
+const outOfRange = { expected: 'a date or UNIX time, from 1970 to 2554' }
+
+function withinRange(time: ParsedText<bigint>): ParsedText<bigint> {
+  return 'expected' in time || (time.value >= 0n && time.value < timeEnd) ? time : outOfRange
+}

@@ -1,0 +1,175 @@
+/**
+ * Converts the local times of a zone to UNIX time. As in Temporal, a time that the clocks skip moves ahead by the length
+ * of the gap, and a time that they show twice means the earlier instant, unless a rule lets the order of the rows decide.
+ */
+import { type ParsedText, TimeZone, isAmbiguousZone } from '@goethe/core/internal'
+import { InputError } from '../input-error.js'
+
+/** The values of --repeated-hour. */
+export const repeatedHourRules = ['order', 'series'] as const
+export type RepeatedHourRule = (typeof repeatedHourRules)[number]
+
+export interface OrderOptions {
+  /**
+   * Lets the order of the rows decide what a time means that the clocks show twice. With `order`, the second pass of the
+   * hour begins where the time goes back. With `series`, each topic has one row for each time, so it also begins where
+   * a time repeats. Default: each such time means the earlier instant.
+   */
+  repeatedHour?: RepeatedHourRule
+  /** Like `sort`, for an input that runs backwards. */
+  newestFirst?: boolean
+}
+
+const dayMs = 86_400_000
+
+export class LocalTimes {
+  /** Whether the last row has a repeated time, and lies before the row above it only as the earlier instant. */
+  hasGoneBack = false
+  readonly #name: string
+  readonly #zone: TimeZone
+  readonly #rule: RepeatedHourRule | undefined
+  /** The sign of the step from a row's time to the next one. */
+  readonly #direction: bigint
+  /** The offset at the start of each day since 1970, because asking the runtime is slow. */
+  readonly #offsetsMs = new Map<number, number>()
+  /** The time of the previous row. A series has one for each topic. */
+  readonly #previous = new Map<string, bigint>()
+  readonly #repeated = { count: 0, firstMs: 0 }
+  readonly #skipped = { count: 0, firstMs: 0 }
+  #laterCount = 0
+  /** What the rows with repeated times have shown so far. Only the advice depends on it. */
+  readonly #steps = { back: false, none: false }
+
+  /** Throws for an unknown zone. */
+  constructor(name: string, { repeatedHour, newestFirst }: OrderOptions = {}) {
+    this.#name = name
+    this.#rule = repeatedHour
+    this.#direction = newestFirst ? -1n : 1n
+    this.#zone = zoneOf(name)
+  }
+
+  /** Says how many of the times so far fell into a change of the clocks. */
+  get notes(): string[] {
+    const kinds = [
+      [this.#repeated, 'show twice', this.#meaningOfRepeated],
+      [this.#skipped, 'skip', 'Each moves ahead by the length of the gap'],
+    ] as const
+    return kinds.flatMap(([{ count, firstMs }, verb, rule]) => {
+      if (count === 0) return []
+      const rows = count === 1 ? '1 row has' : `${count} rows have`
+      const first = new Date(firstMs).toISOString().slice(0, 16).replace('T', ' ')
+      return [`${rows} a time that the clocks of ${this.#name} ${verb}, such as ${first}. ${rule}`]
+    })
+  }
+
+  /** Says what the user can do about a time that `timeOf` has refused. */
+  get adviceOnOrder(): string {
+    const other =
+      this.#rule === 'series'
+        ? 'If rows can share a time, pass --repeated-hour order, or --topic-field for several series'
+        : 'If the input runs backwards, pass --newest-first'
+    return `${other}. Otherwise correct the order, give these times an offset, or leave out --repeated-hour: then each means the earlier instant. If earlier rows were misread, use a new log`
+  }
+
+  /** `local` is what the clocks show, read as UTC. Both times are in nanoseconds. */
+  timeOf(local: bigint, topic = ''): ParsedText<bigint> {
+    const localMs = Number(local / 1_000_000n)
+    const [earlier, later] = this.#offsetsMsOf(localMs).map((ms) => local - BigInt(ms) * 1_000_000n)
+    if (later === undefined) return { value: this.follow(earlier!, topic) }
+    const [first, second] = this.#direction > 0n ? [earlier!, later] : [later, earlier!]
+    const previous = this.#previous.get(this.#keyOf(topic))
+    const stepTo = (time: bigint): bigint =>
+      previous === undefined ? 1n : (time - previous) * this.#direction
+    const step = this.#rule === undefined ? stepTo(earlier!) : stepTo(first)
+    this.#steps.back ||= step < 0n
+    this.#steps.none ||= step === 0n
+    const stepMin = this.#rule === 'series' ? 1n : 0n
+    const time =
+      this.#rule === undefined ? earlier! : [first, second].find((one) => stepTo(one) >= stepMin)
+    if (time === undefined) {
+      return {
+        expected: `in order with the rows above it, because the clocks of ${this.#name} show it twice`,
+      }
+    }
+    if (this.#repeated.count++ === 0) this.#repeated.firstMs = localMs
+    if (time === later) this.#laterCount++
+    this.follow(time, topic)
+    this.hasGoneBack = this.#rule === undefined && step < 0n && stepTo(later) >= 0n
+    return { value: time }
+  }
+
+  /** Whether the clocks show this time twice, in a year that ids can hold. */
+  isRepeated(local: bigint): boolean {
+    const localMs = Number(local / 1_000_000n)
+    return local >= 0n && local < 2n ** 64n && this.#fittingOffsetsMs(localMs).length === 2
+  }
+
+  /** Whether the clocks show this time with that offset. */
+  hasOffset(local: bigint, offsetMs: number): boolean {
+    return this.#fittingOffsetsMs(Number(local / 1_000_000n)).includes(offsetMs)
+  }
+
+  /** Takes the time of a row that needs no decision, and returns it. */
+  follow(time: bigint, topic = ''): bigint {
+    this.hasGoneBack = false
+    this.#previous.set(this.#keyOf(topic), time)
+    return time
+  }
+
+  get #meaningOfRepeated(): string {
+    const { back, none } = this.#steps
+    const series = 'if each topic has one row for each time, as hourly readings do'
+    if (this.#rule !== undefined) {
+      const result = `By their order, the later instant applies to ${this.#laterCount} of them`
+      if (this.#rule === 'series' || back || !none) return result
+      return `${result}. Their time never goes back, so use a new log and --repeated-hour series ${series}`
+    }
+    const option =
+      none && !back
+        ? `--repeated-hour series ${series}, and otherwise --repeated-hour order`
+        : '--repeated-hour order'
+    return `Each means the earlier instant, so --sort mixes the two hours. To tell them apart by the order of the rows, pass ${option}`
+  }
+
+  #keyOf(topic: string): string {
+    return this.#rule === 'series' ? topic : ''
+  }
+
+  /** A time that the clocks skip gets the offset from before the gap. */
+  #offsetsMsOf(localMs: number): number[] {
+    const fitting = this.#fittingOffsetsMs(localMs)
+    if (fitting.length > 0) return fitting
+    if (this.#skipped.count++ === 0) this.#skipped.firstMs = localMs
+    return [this.#offsetMsOn(Math.floor(localMs / dayMs) - 1)]
+  }
+
+  /** Returns an offset for each instant at which the clocks show a time, the earlier one first. */
+  #fittingOffsetsMs(localMs: number): number[] {
+    const day = Math.floor(localMs / dayMs)
+    const beforeMs = this.#offsetMsOn(day - 1)
+    const afterMs = this.#offsetMsOn(day + 2)
+    if (beforeMs === afterMs) return [beforeMs]
+    return [beforeMs, afterMs].filter((ms) => this.#zone.offsetAt(localMs - ms) === ms)
+  }
+
+  #offsetMsOn(day: number): number {
+    if (!this.#offsetsMs.has(day)) this.#offsetsMs.set(day, this.#zone.offsetAt(day * dayMs))
+    return this.#offsetsMs.get(day)!
+  }
+}
+
+function zoneOf(name: string): TimeZone {
+  const refusal = (why: string, cause?: unknown): InputError =>
+    new InputError(`--time-zone '${name}' ${why}`, {
+      advice:
+        'Pass a name such as Europe/Berlin, America/New_York or UTC, or an offset such as -07:00',
+      fault: 'options',
+      cause,
+    })
+  if (isAmbiguousZone(name)) throw refusal('is an abbreviation, which can mean several offsets')
+  try {
+    return new TimeZone(name)
+  } catch (cause) {
+    throw refusal('is not a known time zone', cause)
+  }
+}
