@@ -1,5 +1,6 @@
 /** Frequent calls share a stream by default, which must change no result. stream-calls.int.test.ts tests the stream itself. */
 import { GoetheError } from '@goethe/core'
+import { eventLogMethods } from '@goethe/protocol'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Cursor } from '../../core/src/level/cursor/cursor.js'
 import { everybody } from '../../server/src/identity.js'
@@ -190,6 +191,49 @@ it('calls need no timer, so fake timers do not stop them', async () => {
   const { cursor, position, unary } = await startStreaming({ clock: undefined })
   await repeat(5, async () => cursor.commit((await cursor.read({ limit: 10 }).toArray()).at(-1)!))
   expect([await position(), unary()]).toEqual([51, []])
+})
+
+describe('lookups', () => {
+  it('share the stream, and have the results of single calls', async () => {
+    const { client, cursor, log, unary } = await startStreaming({})
+    const results = [client.describe('orders'), client.topics(), client.cursors(), cursor.lag()]
+    const expected = [log.describe('orders'), log.topics(), log.cursors(), Promise.resolve(199)]
+    expect(await Promise.all(results)).toEqual(await Promise.all(expected))
+    expect(await codeOf(client.describe('missing'))).toBe('GOETHE_TOPIC_NOT_FOUND')
+    expect(unary()).toEqual([])
+  })
+
+  it('leave room for commits if they are slow', async () => {
+    const { cursor, commit, position } = await startStreaming({})
+    let release!: (lag: number) => void
+    const lag = vi
+      .spyOn(Cursor.prototype, 'lag')
+      .mockReturnValue(new Promise((resolve) => (release = resolve)))
+    const slow = Promise.all(Array.from({ length: 70 }, () => cursor.lag()))
+    await expect.poll(() => lag.mock.calls.length).toBe(70)
+    await commit(2)
+    release(0)
+    await slow
+    expect(await position()).toBe(2)
+  })
+
+  it('go singly to a server of release 0.13, whose seeks keep the stream', async () => {
+    const { client, seek, streams, unary } = await startStreaming({})
+    const { request } = eventLogMethods.readPages
+    const decode = request.decode.bind(request)
+    const paths: string[] = []
+    vi.spyOn(request, 'decode').mockImplementation((bytes) => {
+      const message = decode(bytes)
+      for (const { call } of message.pages) {
+        paths.push(call!.method.split('/')[2]!)
+        if (call!.method !== eventLogMethods.seek.path) call!.method = '/unknown'
+      }
+      return message
+    })
+    await repeat(2, () => client.describe('orders').then(() => seek()))
+    expect(paths).toEqual(['DescribeTopic', 'Seek', 'Seek'])
+    expect([unary(), streams.mock.calls.length]).toEqual([['DescribeTopic', 'DescribeTopic'], 1])
+  })
 })
 
 describe('a cursor that polls', () => {

@@ -11,11 +11,14 @@ import { cursorPage } from './pages.js'
 import { ReceivedMessage } from './received-message.js'
 import { unaryServices } from './unary-services.js'
 
-const { seek, openCursor, commitCursor } = eventLogMethods
+const { seek, openCursor, commitCursor, getCursor, describeTopic, listTopics, listCursors } =
+  eventLogMethods
+
+const methods = [seek, openCursor, commitCursor, getCursor, describeTopic, listTopics, listCursors]
 
 const services = new Map(
   unaryServices
-    .filter(({ method }) => [seek.path, openCursor.path, commitCursor.path].includes(method.path))
+    .filter(({ method }) => methods.some(({ path }) => path === method.path))
     .map((service) => [service.method.path, { title: titleOf(service.method), ...service }]),
 )
 
