@@ -65,7 +65,7 @@ export class RetentionClock {
       const clocksAgree = Math.abs(msBetween(clock.now(), BigInt(now))) <= clockStepMsMax
       if (isForced || (cause === 'appendDue' && clocksAgree)) time.confirm()
       if (isForced) time.forgetRestore()
-      time.arrived(BigInt(reading.lastId))
+      time.arrived(this.#arrivedId(reading))
       const sinceRunMs = ranAt === null ? Infinity : Math.abs(msBetween(BigInt(ranAt), BigInt(now)))
       const isDue = isForced || sinceRunMs >= options.retentionIntervalMs * dueShare
       const change = time.takeChange()
@@ -86,6 +86,17 @@ export class RetentionClock {
         return { time, beginsDay, lastId: reading.lastId, dueBy: BigInt(now) + leadOfIds(stored) }
       }
     }
+  }
+
+  /**
+   * The id up to which events had arrived at the time of a reading. A given clock tells that time before the statement runs,
+   * and may have advanced before the last event came. That event must not count as one whose id was ahead.
+   */
+  #arrivedId(reading: ClockReading): bigint {
+    const { givenClock } = this.#context.options
+    const [lastId, now] = [BigInt(reading.lastId), BigInt(reading.now)]
+    const isAheadOf = (time: bigint): boolean => msBetween(time, lastId) > clockStepMsMax
+    return givenClock && isAheadOf(now) && !isAheadOf(givenClock.now()) ? now : lastId
   }
 
   /** Shows `RetentionTime` the clocks at the last tick of any process, and then moves them to this one. */

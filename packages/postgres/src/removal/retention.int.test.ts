@@ -90,6 +90,25 @@ describe.skipIf(!hasPostgres)('retention', () => {
     expect(await again).toMatchObject({ count: 10 })
   })
 
+  test('a late tick of a manual clock does not make a newer event look old', async () => {
+    const clock = manualClock()
+    const pool = faultyPool(database.pool)
+    const log = await database.open({ clock }, pool as never)
+    await log.append('counted', events(2))
+    await log.setRetention('counted', { count: 1 })
+    await log.setRetention('a', { ageMs: hourMs })
+    const trimmed = next(log, 'trim')
+    let appended: Promise<unknown> | undefined
+    pool.intercept = async (text, run) => {
+      if (text.includes('.read_retention_clock(')) await (appended ??= log.append('a', events(2)))
+      return await run()
+    }
+    clock.advance(dayMs)
+    await trimmed
+    await log.enforceRetention()
+    expect(await countOf(log)).toBe(2)
+  })
+
   test('a clock that jumps ahead removes no young event, in any process, until it is confirmed', async () => {
     const clock = manualClock()
     let log = await database.open({ clock })
