@@ -88,7 +88,14 @@ export async function* recordsOf(
     })
   }
   if (isTable(format, options)) {
-    yield* tableRecordsOf(body, name, { ...options, format, delimiter: knownDelimiter, onNote })
+    const isTsvByName = isNamed && format === 'tsv' && delimiter === undefined
+    yield* tableRecordsOf(body, name, {
+      ...options,
+      format,
+      isTsvByName,
+      delimiter: knownDelimiter,
+      onNote,
+    })
     return
   }
   const text = comment.length > 0 ? withoutComments(body, comment) : body

@@ -90,6 +90,16 @@ test.for<[string, string[], string[], string]>([
   expect(await stored('payload')).toEqual([JSON.stringify({ id: '1', title })])
 })
 
+test('a file that is named as TSV is read with the other delimiter that its error prints', async () => {
+  const table = ['id;title', '1;Faust']
+  await load('in.tsv', table, ...printedOptions((await load('in.tsv', table)).stderr))
+  await load('in.tsv', ['title', 'Faust, part one'], '--add')
+  expect(await stored('payload')).toEqual([
+    '{"id":"1","title":"Faust"}',
+    '{"title":"Faust, part one"}',
+  ])
+})
+
 const orders = ['{"n":1}', '{"n":"Ste', '{"n":3}']
 
 test('a cut-off line of JSON is a bad row, and the printed command continues at it', async () => {

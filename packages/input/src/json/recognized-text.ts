@@ -4,7 +4,7 @@ import { isReadableJson, isTooDeep } from './json-depth.js'
 import { lineBytesMax } from '../records/text-options.js'
 import { type LookedAhead, lookAhead } from '../bytes/look-ahead.js'
 import { LeadingRemarks, beforeComment, possibleRemarkOf } from '../lines/remarks.js'
-import { looksLikeTable } from '../tables/table-delimiter.js'
+import { obviousDelimiterOf } from '../tables/table-delimiter.js'
 
 const lineFeed = 0x0a
 
@@ -36,7 +36,7 @@ export async function recognizeText(
     return known !== undefined
   })
   const data = looked.start.subarray(remarks.bytes)
-  if (known === 'lines' && looksLikeTable(data)) {
+  if (known === 'lines' && obviousDelimiterOf(data) !== undefined) {
     const note = `${name} looks like a table, but each line becomes an event. To read rows, use --format csv`
     return { ...looked, format: known, note }
   }

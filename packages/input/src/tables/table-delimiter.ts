@@ -68,11 +68,11 @@ export function shapeOfTable(
   return best.pairAt === undefined ? best.shape : { ...best.shape, rival: next.shape.delimiter }
 }
 
-/** Whether a text has a line of plain names, and most lines below it have as many values. */
-export function looksLikeTable(start: Uint8Array): boolean {
+/** Returns the delimiter of a text that has a line of plain names, if most lines below it have as many values. */
+export function obviousDelimiterOf(start: Uint8Array): string | undefined {
   const sample = String(start.subarray(0, 4096)).trimStart()
   const header = sample.split(/\r?\n/, 1)[0]!
-  return delimiters.some((delimiter) => {
+  return delimiters.find((delimiter) => {
     const names = header.split(delimiter)
     const isName = (name: string): boolean => /^"?[\p{L}_][\p{L}\p{N} _.-]*"?$/u.test(name)
     if (names.length === 1 || !names.every(isName)) return false

@@ -1,8 +1,9 @@
 /** Reads as much of a table as it needs to know its delimiter and its header, because a pipe may be slow. */
 import { withoutComments } from '../lines/comment-lines.js'
 import { InputError } from '../input-error.js'
+import { shellWord } from '../shell-word.js'
 import { type LookedAhead, lookAhead, withoutFirst } from '../bytes/look-ahead.js'
-import { type TableShape, shapeOfTable } from './table-delimiter.js'
+import { type TableShape, obviousDelimiterOf, shapeOfTable } from './table-delimiter.js'
 import { isAlwaysHeader } from './table-header.js'
 import type { Row } from './table-rows.js'
 import {
@@ -18,6 +19,8 @@ import {
 export interface LayoutOptions {
   /** The character between columns. Detected if undefined. */
   delimiter?: string | undefined
+  /** True if only the name of the file says that it has tabs. */
+  isTsvByName?: boolean
   /** The names of the columns, if the table has no header. */
   columns?: readonly string[] | undefined
   /** How many lines the caller has removed. If it is defined, no further title or comment precedes the table. */
@@ -92,6 +95,13 @@ export async function layoutOf(
     throw new InputError(`${name} begins with too many comments to find its header`, {
       advice:
         'Remove the comments, or pass --skip-lines COUNT or --comment PREFIX. To store each line unchanged, pass --format lines',
+    })
+  }
+  const other =
+    options.isTsvByName && shape.columns === 1 && obviousDelimiterOf(Buffer.from(sample))
+  if (other) {
+    throw new InputError(`${name} has no tabs, but ${JSON.stringify(other)} between its values`, {
+      advice: `Pass --delimiter ${shellWord(other)}. If it has only one column, pass --delimiter tab`,
     })
   }
   const linesBefore = (skipLines ?? 0) + (bytesBefore === 0 ? 0 : 1)
