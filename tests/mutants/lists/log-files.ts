@@ -43,7 +43,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a position with an offset moves into the zone',
     promise,
-    file: 'packages/cli/src/arguments/zone-option.ts',
+    file: 'packages/core/src/contract/arguments/local-position.ts',
     before: ' || parts.offsetMinutes !== undefined',
     after: '',
     tests: ['packages/cli/src/arguments/zone-option.int.test.ts'],

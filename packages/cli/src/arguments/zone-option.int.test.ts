@@ -1,9 +1,8 @@
 import { join } from 'node:path'
-import { TimeZone } from '@goethe/core/internal'
+import { TimeZone, positionInUtc } from '@goethe/core/internal'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
-import { positionInUtc } from './zone-option.js'
 
 test.for([
   ['Europe/Berlin', '2022-03', '2022-02-28T23:00:00Z'],

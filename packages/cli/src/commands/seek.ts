@@ -1,5 +1,5 @@
 import type { CursorStart, EventLogApi, LogEvent, PositionInput, SeekOptions } from '@goethe/core'
-import { checkCursorTopics, isOverSeveral, plural } from '@goethe/core/internal'
+import { checkCursorTopics, isOverSeveral, plural, positionInUtc } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'
@@ -15,7 +15,7 @@ import type { Shell } from '../shell.js'
 import { withTimesAgo } from '../arguments/times-ago.js'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { checkNamedTopic, topicsOfText } from '../arguments/named-topic.js'
-import { type ZoneOptions, positionInUtc, withZoneOption } from '../arguments/zone-option.js'
+import { type ZoneOptions, withZoneOption } from '../arguments/zone-option.js'
 
 interface Options extends LogCommandOptions, MatchOptions, ZoneOptions {
   consumer?: string
