@@ -371,12 +371,14 @@ test('wrong URLs and options are refused', () => {
   }
 })
 
-test('a name that has no path is refused, where HTTP needs one', async () => {
+test('a topic and a consumer may have the name of a step in a path', async () => {
   const own = client()
   await own.append('..', 'x')
   expect(await own.read('..').toArray()).toHaveLength(1)
-  await expect(own.deleteTopic('..')).rejects.toThrow("A URL cannot contain the name '..'")
-  expect(await own.topics()).toEqual(['..'])
+  await own.cursor('..', '.').seek('end')
+  expect(await own.cursors()).toMatchObject([{ topic: '..', consumer: '.', lag: 0 }])
+  await own.deleteTopic('..')
+  expect(await own.topics()).toEqual([])
 })
 
 test('a time in the future refuses no other append of its request', async () => {

@@ -299,7 +299,17 @@ describe('names of topics', () => {
     ])
   })
 
-  test.each(['*', 'a:b', '\n', 'x'.repeat(256)])('%j is not a topic', async (topic) => {
+  test.each(['.', '..'])('a colon keeps the name %s in a path', async (name) => {
+    const path = `/v1/topics/:${name}`
+    expect((await server.send('POST', `${path}/events`, 'x')).json['topic']).toBe(name)
+    expect((await server.get(`${path}/cursors/:${name}`)).json).toMatchObject({
+      topic: name,
+      consumer: name,
+      lag: 1,
+    })
+  })
+
+  test.each(['*', 'a:b', ':...', '\n', 'x'.repeat(256)])('%j is not a topic', async (topic) => {
     const path = `/v1/topics/${encodeURIComponent(topic)}/events`
     expect((await server.get(path)).status).toBe(400)
     expect((await server.send('POST', path, 'x')).status).toBe(400)

@@ -39,6 +39,7 @@ import { restoreBodies } from './mounted/parsed-bodies.js'
 import { guardAnswers, refuseOtherSites } from './mounted/shared-origin.js'
 import { readRoutes } from './read/read-routes.js'
 import { seekRoutes } from './read/seek-routes.js'
+import { acceptDotNames } from './parameters/dot-names.js'
 import { repeatParameters } from './parameters/repeated-parameters.js'
 import { stoppingError } from './call/stopping.js'
 import { scheduleRoutes, waitingRoutes } from './append/schedule-routes.js'
@@ -139,6 +140,7 @@ export async function createApp(
       parseBodies(api)
       checkOptionPlaces(api)
       repeatParameters(api)
+      acceptDotNames(api)
       refuseShortIds(api)
       readRoutes(api, context)
       seekRoutes(api, context)

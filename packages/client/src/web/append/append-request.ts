@@ -20,6 +20,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     first!.keepRecords === undefined &&
     first!.changes === undefined &&
     first!.idempotency === undefined &&
+    // A server of the last release has no path for such a topic.
     isPathPart(first!.topic)
   if (!isRaw) return { method: 'POST', path: '/append-all', body: appendJson(entries) }
   const { topic, payloads, expect, producer, time } = first!
