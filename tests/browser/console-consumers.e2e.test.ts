@@ -199,8 +199,8 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await texts('.attention a.badge').toEqual(['1 dead letter'])
       await link('1 dead letter').click()
       await page.getByText('you need the permission read for their dead-letter topic').waitFor()
-      // Its right admin allows a hold, but neither a pause nor a retry.
-      await texts('main button').toEqual(['Hold events'])
+      // Its permission admin allows it to change the default hold, but neither a pause nor a retry.
+      await texts('main button').toEqual(['Hold events', 'Release events'])
       await open('consumers/fair?of=hooks&show=busiest')
       await page.getByText("you need the permission read for the consumer's topics").waitFor()
       await link('Scheduled –').click()
@@ -261,13 +261,13 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       }
       await act('Retry all', 'Retry')
       await texts('.counts b').toEqual(['0', '0', '0', '30', '0'])
-      await page.getByText('no worker is running').waitFor()
+      await page.getByRole('main').getByText('no worker is running').waitFor()
       await act('Pause')
       await page.getByText('The consumer is paused').waitFor()
       const [other] = await log.cursors({ topic: 'texts' })
       expect([other!.failed, other!.paused]).toEqual([2, undefined])
       await act('Resume')
-      await page.getByText('no worker is running').waitFor()
+      await page.getByRole('main').getByText('no worker is running').waitFor()
     })
 
     test('Retry now ends the delay of one job, and Retry all now those of all', async () => {
@@ -363,7 +363,8 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       // A move does not make a plain cursor of a consumer.
       await log.cursor('rates', 'worker').seek(3)
       await logIn('admin', 'topics/rates')
-      await texts('.cursors td.number').toEqual(['3 events', '2 events', '1 event'])
+      // The holders come first, and a consumer holds its unfinished events by default.
+      await texts('.cursors td.number').toEqual(['3 events', '1 event', '2 events'])
       await page
         .getByRole('row', { name: /^wide of rat\* Holds events before the first/ })
         .waitFor()
@@ -380,7 +381,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await open('consumers?search=rates')
       await page.getByRole('row', { name: /^report .* plain cursor Move$/ }).waitFor()
       await link('worker').click()
-      await page.getByText('no worker is running').waitFor()
+      await page.getByRole('main').getByText('no worker is running').waitFor()
       await open('topics/idle')
       await button('Show more').click()
       await texts('.cursors td.number').toHaveLength(104)
