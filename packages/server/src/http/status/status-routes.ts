@@ -1,5 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { visibleBucket } from '../../served-bucket.js'
+import type { Config } from '../../config/config.js'
 import type { ServerContext } from '../../server-context.js'
 import { storeReason } from '../../store/store-reason.js'
 import { logOf, sendJson } from '../call/call.js'
@@ -30,6 +31,11 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
               type: 'boolean',
               description: 'Missing unless the server is a member of a cluster',
             },
+            grpc: {
+              type: 'object',
+              description: 'Missing unless the server listens for gRPC on a fixed port',
+              properties: { port: { type: 'integer' }, tls: { type: 'boolean' } },
+            },
             bucket: {
               type: 'object',
               description: 'How the log and its bucket differ, if it has one',
@@ -58,10 +64,16 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
       const bucket = visibleBucket(status, context, request.call.identity)
       const postgres = context.database?.statusFor(request.call.identity)
       const isInCluster = context.cluster && true
+      const grpc = app.server.listening ? grpcOf(context.config) : undefined
       return sendJson(
         reply,
-        toJson({ ...status, store, bucket, postgres, isInCluster, keepsTimes: true }),
+        toJson({ ...status, store, bucket, postgres, isInCluster, grpc, keepsTimes: true }),
       )
     },
   )
+}
+
+/** The console names this port in the commands that it offers. One that the system has chosen changes with each start. */
+function grpcOf({ grpc: { port }, tls }: Config): { port: number; tls: boolean } | undefined {
+  return port === 0 ? undefined : { port, tls: tls.cert !== undefined }
 }
