@@ -171,7 +171,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
     }
   })
 
-  test('the fields show a whole time with its zone', async () => {
+  test('the fields show a whole time', async () => {
     const time = '2024-03-08T00:00+01:00'
     await page.goto(`#/topics/days?from=${time}&to=${time}&at=${time}`)
     for (const width of [1366, 390]) {

@@ -8,8 +8,10 @@ import { DatabasePage } from './database/database-page.js'
 import { Attention } from './overview/attention.js'
 import { BucketNotice } from './parts/bucket-notice.js'
 import { Empty, Problem } from './parts/notice.js'
+import { OutcomeNotice } from './parts/outcome.js'
 import { linkTo, route } from './parts/route.js'
 import { chooseZone, zone, zones } from './parts/time.js'
+import { useAnswer } from './parts/use-answer.js'
 import { ScheduledList } from './scheduled/scheduled-list.js'
 import { type Caller, caller, maySomewhere } from './server/rights.js'
 import { call } from './server/request.js'
@@ -18,7 +20,7 @@ import { token } from './server/token.js'
 import { AllEventsPage } from './topics/all-events-page.js'
 import { TopicList } from './topics/topic-list.js'
 import { TopicPage } from './topics/topic-page.js'
-import { findJournals, journals } from './workflows/journals.js'
+import { useJournals } from './workflows/journals.js'
 import { WorkflowsPage } from './workflows/workflows-page.js'
 
 const places = [
@@ -35,17 +37,12 @@ const places = [
 export function App(): JSX.Element {
   const { parts } = route.use()
   const isTokenWanted = token.isWanted.use()
-  const problem = useCaller()
-  const user = caller.use()
+  const { user, problem } = useCaller(isTokenWanted)
   const place = parts[0] ?? 'topics'
   useEffect(() => {
     document.title = [...parts.slice(1), 'Goethe'].join(' – ')
   }, [parts])
-  useEffect(() => {
-    if (user === undefined) journals.set(undefined)
-    else void findJournals()
-  }, [user, place])
-  const hasWorkflows = Boolean(journals.use()?.length) || place === 'workflows'
+  const hasWorkflows = Boolean(useJournals(user && place)?.length) || place === 'workflows'
   const hidden = [
     isInPostgres.use() ? 'cluster' : 'database',
     user?.isMounted && 'cluster',
@@ -81,8 +78,13 @@ export function App(): JSX.Element {
         )}
       </header>
       {isTokenWanted ? <Login /> : <Problem text={problem} />}
-      {!isTokenWanted && user !== undefined && <BucketNotice />}
-      {!isTokenWanted && user !== undefined && <Place />}
+      {user !== undefined && (
+        <>
+          <BucketNotice />
+          <OutcomeNotice />
+          <Place />
+        </>
+      )}
     </>
   )
 }
@@ -95,7 +97,7 @@ function Place(): JSX.Element {
       return name === undefined ? (
         <TopicList notice={<Attention />} />
       ) : (
-        <TopicPage key={name} topic={name} cursors={<TopicCursors topic={name} />} />
+        <TopicPage key={name} topic={name} Cursors={TopicCursors} />
       )
     case 'events':
       return <AllEventsPage />
@@ -121,23 +123,22 @@ function Place(): JSX.Element {
   }
 }
 
-/** Asks the server who the user is, again with each new token. Returns what went wrong. */
-function useCaller(): string | undefined {
+/** Asks the server who the user is, again with each new token. The pages need that, and the kind of log if it is known. */
+function useCaller(isTokenWanted: boolean): {
+  user: Caller | undefined
+  problem: string | undefined
+} {
   const given = token.use()
-  const [problem, setProblem] = useState<string>()
-  useEffect(() => {
-    call<Caller>('v1/caller').then(
-      async (found) => {
-        await loadStatus()
-        setProblem(undefined)
-        caller.set(found)
-      },
-      (error: Error) => {
-        setProblem(error.message)
-      },
-    )
-  }, [given])
-  return problem
+  const { result, problem } = useAnswer(isTokenWanted ? undefined : `caller of ${given}`, {
+    async load(_key, options) {
+      const found = await call<Caller>('v1/caller', options)
+      caller.set(found)
+      return found
+    },
+    ignoresActions: true,
+  })
+  const status = useAnswer(result && 'v1/status', { load: loadStatus, ignoresActions: true })
+  return { user: (status.result ?? status.problem) === undefined ? undefined : result, problem }
 }
 
 function Login(): JSX.Element {

@@ -21,15 +21,18 @@ export class Store<Value> {
   /** Returns the value, and shows the component again when it changes. */
   use(): Value {
     const [, update] = useState(0)
+    const shown = this.#value
     useEffect(() => {
       const listener = (): void => {
         update((count) => count + 1)
       }
       this.#listeners.add(listener)
+      // An effect runs a moment after the rendering.
+      if (this.#value !== shown) listener()
       return () => {
         this.#listeners.delete(listener)
       }
     }, [])
-    return this.#value
+    return shown
   }
 }

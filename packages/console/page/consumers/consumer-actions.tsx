@@ -1,6 +1,8 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
+import { type Outcome, done } from '../parts/outcome.js'
+import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { Cursor } from '../server/answers.js'
 import { isPlain, mayInAll } from '../server/cursors.js'
 import { replayConsumer } from '../server/dead-letter.js'
@@ -12,22 +14,19 @@ import { waitingText } from './trouble-badges.js'
 
 type Action = 'Pause' | 'Resume' | 'Move'
 
-interface ConsumerActionsProps {
-  readonly cursor: Cursor
-  readonly onChange: () => void
-}
-
 /** The buttons that pause, resume or move a consumer. */
-export function ConsumerActions({ cursor, onChange }: ConsumerActionsProps): JSX.Element {
+export function ConsumerActions({ cursor }: { cursor: Cursor }): JSX.Element {
   const { topic, consumer } = cursor
   const [asked, setAsked] = useState<Action>()
   const close = (): void => {
     setAsked(undefined)
   }
-  const pauseOrResume = async (): Promise<void> => {
+  const pauseOrResume = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, asked!.toLowerCase()])
     await call(path, { method: 'POST', body: {} })
-    onChange()
+    if (asked === 'Pause') return done(`Paused ${consumer}.`)
+    const text = `Resumed ${consumer}.`
+    return isPlain(cursor) ? done(text) : outcomeForWorkers(text, [cursor])
   }
   return (
     <>
@@ -42,7 +41,7 @@ export function ConsumerActions({ cursor, onChange }: ConsumerActionsProps): JSX
           {action}
         </button>
       ))}
-      {asked === 'Move' && <MoveDialog cursor={cursor} onMoved={onChange} onClose={close} />}
+      {asked === 'Move' && <MoveDialog cursor={cursor} onClose={close} />}
       {(asked === 'Pause' || asked === 'Resume') && (
         <Dialog
           title={`${asked} ${consumer} of ${topicsText(cursor)}?`}

@@ -25,8 +25,9 @@ function reasonOf(cursor: Cursor, work: WorkWithBacklog | undefined): string | u
   if (cursor.paused) return 'The consumer is paused. It starts no job until somebody resumes it.'
   const purpose = purposeOf(cursor)
   if (purpose !== undefined) return purpose
+  if (work?.instances === 0 && (cursor.waiting || cursor.retrying))
+    return 'Jobs wait, but no worker is running.'
   if (work === undefined || cursor.waiting === 0) return undefined
-  if (work.instances === 0) return 'Jobs wait, but no worker is running.'
   const { limit } = work
   if (limit && limit.running >= (limit.concurrency ?? Infinity))
     return `Jobs wait, because all places of the limit ${limit.name} are in use.`

@@ -1,14 +1,13 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Empty, Problem } from '../parts/notice.js'
-import { linkTo, route } from '../parts/route.js'
+import { changeQuery, linkTo, route } from '../parts/route.js'
 import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { useLast } from '../parts/use-last.js'
 import type { Cursor } from '../server/answers.js'
 import { type WorkWithBacklog, workPath } from '../server/consumer-work.js'
-import { type CursorName, isPlain, keyOf, loadCursor, topicsOf } from '../server/cursors.js'
-import { may } from '../server/rights.js'
+import { type CursorName, isPlain, keyOf, loadCursor, maySee } from '../server/cursors.js'
 import { BusiestValues } from './busiest-values.js'
 import { ConsumerActions } from './consumer-actions.js'
 import { ConsumerFacts, PositionFacts, WhyJobsWait } from './consumer-facts.js'
@@ -32,12 +31,8 @@ const lengths = [25, 100, 1000] as const
 /** One consumer: its jobs by their states, its limits, and what an operator can do about them. */
 export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
   zone.use()
-  const maySee = topicsOf(name).every((topic) => may('consume', topic) || may('admin', topic))
-  const {
-    result: cursor,
-    problem,
-    reload,
-  } = useAnswer(maySee ? keyOf(name) : undefined, {
+  const isVisible = maySee(name)
+  const { result: cursor, problem } = useAnswer(isVisible ? keyOf(name) : undefined, {
     load: (_key, options) => loadCursor(name, options),
     everyMs: refreshMs,
   })
@@ -55,36 +50,31 @@ export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
         </h1>
         {cursor && (
           <div class="actions">
-            <RetryAll cursor={cursor} onRetried={reload} />
-            <DiscardAll cursor={cursor} onDiscarded={reload} />
-            <ConsumerActions cursor={cursor} onChange={reload} />
-            <HoldAction cursor={cursor} onChange={reload} />
+            <RetryAll cursor={cursor} />
+            <DiscardAll cursor={cursor} />
+            <ConsumerActions cursor={cursor} />
+            <HoldAction cursor={cursor} />
           </div>
         )}
       </header>
       <Problem text={problem} />
-      {!maySee && (
+      {!isVisible && (
         <Empty>
           To see this consumer, you need the permission consume or admin for its topics.
         </Empty>
       )}
       {cursor === null && <Empty>These topics have no consumer with this name.</Empty>}
-      {cursor &&
-        (isPlain(cursor) ? (
-          <PlainCursor cursor={cursor} />
-        ) : (
-          <Jobs cursor={cursor} onChange={reload} />
-        ))}
+      {cursor && (isPlain(cursor) ? <PlainCursor cursor={cursor} /> : <Jobs cursor={cursor} />)}
     </main>
   )
 }
 
-function Jobs({ cursor, onChange }: { cursor: Cursor; onChange: () => void }): JSX.Element {
-  const { show } = route.use().query
+function Jobs({ cursor }: { cursor: Cursor }): JSX.Element {
+  const { show, rows } = route.use().query
   // The list must not change under the operator when its last job goes.
   const [firstView] = useState(() => worstView(cursor))
   const view = views.find((one) => one === show) ?? firstView
-  const [length, setLength] = useState<number>(lengths[0])
+  const length = lengths.find((one) => String(one) === rows) ?? lengths[0]
   // Postponed jobs must not push the failing ones out of the list.
   const isMixed =
     view === 'delayed' &&
@@ -98,17 +88,18 @@ function Jobs({ cursor, onChange }: { cursor: Cursor; onChange: () => void }): J
   const work = useLast(result)
   const schedule = useSchedule(cursor, refreshMs)
   const longer = lengths.find((one) => one > length)
-  const list = { length, onMore: longer && (() => setLength(longer)) }
+  const list = {
+    length,
+    onMore: longer && (() => changeQuery({ show: view, rows: String(longer) })),
+  }
   return (
     <>
       <WhyJobsWait cursor={cursor} work={work} />
       <ConsumerFacts cursor={cursor} work={work} />
       <JobCounts cursor={cursor} work={work} schedule={schedule.result} view={view} />
       <Problem text={problem} />
-      {view === 'failed' && <FailedJobs cursor={cursor} onSettled={onChange} />}
-      {work && view === 'delayed' && (
-        <DelayedJobs cursor={cursor} work={work} onRetried={onChange} {...list} />
-      )}
+      {view === 'failed' && <FailedJobs cursor={cursor} />}
+      {work && view === 'delayed' && <DelayedJobs cursor={cursor} work={work} {...list} />}
       {work && view === 'running' && <RunningJobs cursor={cursor} work={work} {...list} />}
       {work && view === 'waiting' && <WaitingJobs cursor={cursor} work={work} {...list} />}
       {view === 'scheduled' && <ScheduledJobs cursor={cursor} schedule={schedule} />}

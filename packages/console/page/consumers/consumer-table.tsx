@@ -14,7 +14,6 @@ interface ConsumerTableProps {
   readonly cursors: readonly Cursor[]
   readonly order: Order
   readonly isReversed: boolean
-  readonly onChange: () => void
 }
 
 /** A narrow screen leaves out the minor columns. */
@@ -39,12 +38,7 @@ const states: Record<Trouble, { text: string; look: string }> = {
 }
 
 /** One page of consumers. A click on a header sorts by its column, and a second one reverses that. */
-export function ConsumerTable({
-  cursors,
-  order,
-  isReversed,
-  onChange,
-}: ConsumerTableProps): JSX.Element {
+export function ConsumerTable({ cursors, order, isReversed }: ConsumerTableProps): JSX.Element {
   const ascends = (order === 'name' || order === 'topics') !== isReversed
   const direction = ascends ? 'ascending' : 'descending'
   const sortBy = (sort: Order) => () => {
@@ -82,14 +76,14 @@ export function ConsumerTable({
       </thead>
       <tbody>
         {cursors.map((cursor) => (
-          <ConsumerRow key={keyOf(cursor)} cursor={cursor} onChange={onChange} />
+          <ConsumerRow key={keyOf(cursor)} cursor={cursor} />
         ))}
       </tbody>
     </table>
   )
 }
 
-function ConsumerRow({ cursor, onChange }: { cursor: Cursor; onChange: () => void }): JSX.Element {
+function ConsumerRow({ cursor }: { cursor: Cursor }): JSX.Element {
   const { consumer, failed = 0, retrying = 0, running = 0, oldestWaitingAt } = cursor
   const troubles = troublesOf(cursor)
   const count = (
@@ -134,7 +128,7 @@ function ConsumerRow({ cursor, onChange }: { cursor: Cursor; onChange: () => voi
       <td class="number minor">{oldestWaitingAt && ageText(oldestWaitingAt)}</td>
       {isPlain(cursor) ? <td class="minor none">plain cursor</td> : <Workers cursor={cursor} />}
       <td class="buttons minor">
-        <ConsumerActions cursor={cursor} onChange={onChange} />
+        <ConsumerActions cursor={cursor} />
       </td>
     </tr>
   )

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { countText, plural } from '../parts/quantity.js'
 import type { Cursor } from '../server/answers.js'
 import { mayInAll } from '../server/cursors.js'
@@ -10,13 +11,8 @@ import { may } from '../server/rights.js'
 import { topicsText } from './consumer-link.js'
 import { findLetters } from './own-letters.js'
 
-interface DiscardProps {
-  readonly cursor: Cursor
-  readonly onDiscarded: () => void
-}
-
 /** The button that discards the dead letters of a consumer, and leaves those of all others. */
-export function DiscardAll({ cursor, onDiscarded }: DiscardProps): JSX.Element {
+export function DiscardAll({ cursor }: { cursor: Cursor }): JSX.Element {
   const last = cursor.lastDeadLetter
   // A job that fails after the click must stay, because the operator has not seen it.
   const [asked, setAsked] = useState<Cursor>()
@@ -27,22 +23,12 @@ export function DiscardAll({ cursor, onDiscarded }: DiscardProps): JSX.Element {
           Discard all
         </button>
       )}
-      {asked && (
-        <DiscardDialog
-          cursor={asked}
-          onDiscarded={onDiscarded}
-          onClose={() => setAsked(undefined)}
-        />
-      )}
+      {asked && <DiscardDialog cursor={asked} onClose={() => setAsked(undefined)} />}
     </>
   )
 }
 
-function DiscardDialog({
-  cursor,
-  onDiscarded,
-  onClose,
-}: DiscardProps & { onClose: () => void }): JSX.Element {
+function DiscardDialog({ cursor, onClose }: { cursor: Cursor; onClose: () => void }): JSX.Element {
   const [count, setCount] = useState<number>()
   const [closing] = useState(() => new AbortController())
   useEffect(() => () => closing.abort(), [closing])
@@ -52,7 +38,7 @@ function DiscardDialog({
       action="Discard"
       dismissal={count === undefined ? 'Cancel' : 'Stop'}
       isDangerous
-      onAction={() => discardLetters(cursor, closing.signal, setCount).finally(onDiscarded)}
+      onAction={() => discardLetters(cursor, closing.signal, setCount)}
       onClose={onClose}
     >
       <p>
@@ -69,20 +55,22 @@ async function discardLetters(
   cursor: Cursor,
   signal: AbortSignal,
   onCount: (count: number) => void,
-): Promise<void> {
+): Promise<Outcome> {
   const { topic, sequence: last } = cursor.lastDeadLetter!
   const path = pathOf(['v1', 'topics', topic, 'settle'])
   // The search may meet dead letters that are settled already, so their number must not end it.
   const owner = { ...cursor, failed: Infinity }
   let sequence: number | undefined = last
-  for (let count = 0; sequence !== undefined && count < cursor.failed!;) {
-    const { letters, next } = await findLetters(owner, { topic, sequence }, { signal })
+  let count = 0
+  // Requests are not aborted, so that the count is right after a stop.
+  while (sequence !== undefined && count < cursor.failed! && !signal.aborted) {
+    const { letters, next } = await findLetters(owner, { topic, sequence }, {})
+    if (signal.aborted) break
     const answers = await Promise.all(
       letters.map(({ event: { id } }) =>
         call<{ settled: boolean }>(path, {
           method: 'POST',
           body: { id, action: 'discard' },
-          signal,
         }),
       ),
     )
@@ -90,4 +78,11 @@ async function discardLetters(
     onCount(count)
     sequence = next
   }
+  if (count >= cursor.failed!) return done(`Discarded ${plural(count, 'failed job')}.`)
+  const reason = signal.aborted
+    ? 'The dialog was closed before the end.'
+    : 'The others are in another dead-letter topic, or were retried, discarded or removed meanwhile.'
+  return shortfall(
+    `Discarded ${countText(count)} of ${plural(cursor.failed!, 'failed job')}. ${reason}`,
+  )
 }

@@ -1,46 +1,40 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { Empty, Problem } from '../parts/notice.js'
-import { linkTo } from '../parts/route.js'
+import { changeQuery, linkTo, numberIn, route } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { useLast } from '../parts/use-last.js'
 import type { Cursor } from '../server/answers.js'
 import { LetterTable } from '../topics/letter-table.js'
 import { findLetters } from './own-letters.js'
 
-interface FailedJobsProps {
-  readonly cursor: Cursor
-  readonly onSettled: () => void
-}
-
 /** The dead letters of a consumer, the newest first. */
-export function FailedJobs({ cursor, onSettled }: FailedJobsProps): JSX.Element {
+export function FailedJobs({ cursor }: { cursor: Cursor }): JSX.Element {
   const last = cursor.lastDeadLetter
   if (!cursor.failed) return <Empty>No job has failed for good.</Empty>
   if (last === undefined)
     return (
       <Empty>To see these jobs, you need the permission read for their dead-letter topic.</Empty>
     )
-  return <Letters key={last.topic} cursor={cursor} last={last} onSettled={onSettled} />
+  return <Letters key={last.topic} cursor={cursor} last={last} />
 }
 
 function Letters({
   cursor,
   last,
-  onSettled,
-}: FailedJobsProps & { last: NonNullable<Cursor['lastDeadLetter']> }): JSX.Element {
+}: {
+  cursor: Cursor
+  last: NonNullable<Cursor['lastDeadLetter']>
+}): JSX.Element {
   const { topic } = last
-  const [olderFrom, setOlderFrom] = useState<number>()
+  const olderFrom = numberIn(route.use().query['from'])
+  const setOlderFrom = (from: number | undefined): void =>
+    changeQuery({ show: 'failed', from: from?.toString() })
   const sequence = olderFrom ?? last.sequence
   // The search runs again only when the dead letters have changed.
-  const { result, problem, reload } = useAnswer(`${sequence} ${cursor.failed}`, {
+  const { result, problem } = useAnswer(`${sequence} ${cursor.failed}`, {
     load: (_key, options) => findLetters(cursor, { topic, sequence }, options),
   })
   const found = useLast(result)
-  const settled = (): void => {
-    reload()
-    onSettled()
-  }
   if (found === undefined) return <Problem text={problem} />
   const { letters, next, areOpen } = found
   return (
@@ -49,7 +43,7 @@ function Letters({
       {letters.length === 0 ? (
         <Empty>This part of the dead-letter topic has none of this consumer.</Empty>
       ) : (
-        <LetterTable letters={letters} onSettled={settled}>
+        <LetterTable letters={letters}>
           <caption class="hidden">The failed jobs</caption>
         </LetterTable>
       )}

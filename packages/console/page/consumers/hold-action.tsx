@@ -2,26 +2,23 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { isPlain, mayInAll } from '../server/cursors.js'
 import { Dialog } from '../parts/dialog.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import type { Cursor } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { topicsText } from './consumer-link.js'
 import { purposeOf } from './trouble.js'
 
-interface HoldActionProps {
-  readonly cursor: Cursor
-  readonly onChange: () => void
-}
-
 /** The buttons that set or release the hold of a consumer. Only administrators get them, because a release can lose jobs. */
-export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element | null {
+export function HoldAction({ cursor }: { cursor: Cursor }): JSX.Element | null {
   const { topic, consumer } = cursor
   const [hold, setHold] = useState<boolean>()
   if (purposeOf(cursor) !== undefined || !mayInAll('admin', cursor)) return null
-  const store = async (): Promise<void> => {
+  const store = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'hold'])
-    await call(path, { method: 'POST', body: { hold } })
-    onChange()
+    const { exists } = await call<{ exists: boolean }>(path, { method: 'POST', body: { hold } })
+    if (!exists && !hold) return shortfall(`Somebody has deleted ${consumer} meanwhile.`)
+    return done(hold ? `${consumer} holds its events now.` : `Released the events of ${consumer}.`)
   }
   const noun = isPlain(cursor) ? 'uncommitted event' : 'unfinished job'
   const action = hold ? 'Hold' : 'Release'

@@ -1,81 +1,85 @@
+import { type ParsedText, positionOfText } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { ActionPreview, usePreview } from '../parts/action-preview.js'
 import { Dialog } from '../parts/dialog.js'
+import { Field } from '../parts/field.js'
+import { type Outcome, done } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
 import { timeText, zone } from '../parts/time.js'
-import { typedPosition } from '../parts/typed-position.js'
-import { useAnswer } from '../parts/use-answer.js'
-import type { Cursor, EventPage, StoredEvent } from '../server/answers.js'
-import { isOverSeveral } from '../server/cursors.js'
+import { typedPosition } from '../parts/typed-values.js'
+import { type CursorName, isOverSeveral } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
 import { receiptOf } from '../server/places.js'
 import { call } from '../server/request.js'
-import { may } from '../server/rights.js'
+import { type Move, previewMove } from './move-preview.js'
 
 interface MoveDialogProps {
-  readonly cursor: Cursor
-  readonly onMoved: () => void
+  readonly cursor: CursorName
   readonly onClose: () => void
 }
 
 /** Moves a consumer to another event, and says first which events it gets again or never. */
-export function MoveDialog({ cursor, onMoved, onClose }: MoveDialogProps): JSX.Element {
-  const { topic, consumer, sequence } = cursor
-  const [to, setTo] = useState('')
-  const position = typedPosition(to, zone.value)
-  const hasPreview = !isOverSeveral(cursor) && may('read', topic)
-  // A cursor goes by the order of the log, as a read from the position does.
-  const found = useAnswer<EventPage>(
-    hasPreview && position !== ''
-      ? pathOf(['v1', 'topics', topic, 'events'], { from: position, limit: 1 })
-      : undefined,
-  )
-  const event = found.result?.events[0]
-  const move = async (): Promise<void> => {
+export function MoveDialog({ cursor, onClose }: MoveDialogProps): JSX.Element {
+  const { topic, consumer } = cursor
+  const [text, setText] = useState('')
+  const parsed = text.trim() === '' ? undefined : parseTarget(text, cursor)
+  const position = parsed && 'value' in parsed ? parsed.value : undefined
+  const preview = usePreview(position, (to, options) => previewMove(cursor, to, options))
+  const move = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'seek'])
-    await call(path, { method: 'POST', body: { to: position } })
-    onMoved()
+    const { result } = preview
+    await call(path, { method: 'POST', body: { to: result?.to ?? position } })
+    return done(`Moved ${consumer}.${result ? ` ${effectText(result)}` : ''}`)
   }
   return (
     <Dialog
       title={`Move ${consumer}`}
       action="Move"
       isDangerous
-      isReady={position !== '' && found.problem === undefined}
+      isReady={preview.isShown && preview.result !== null}
       onAction={move}
       onClose={onClose}
     >
-      <label>
-        Continue at
-        <input
-          value={to}
-          placeholder="start, end, 2026-01-31 or an id"
-          onInput={(input) => {
-            setTo(input.currentTarget.value)
-          }}
-        />
-      </label>
-      <p role="status" class={event ? 'warning' : ''}>
-        {found.problem ??
-          (event
-            ? effectOf(event, sequence)
-            : found.result
-              ? 'The consumer continues at the end, with the next new event.'
-              : 'The consumer continues with the first event that has arrived from there on.')}
-      </p>
+      <Field
+        label="Continue at"
+        hint="start, end, 2026-01-31, #42 or an id"
+        value={text}
+        parsed={parsed}
+        onChange={setText}
+      />
+      <ActionPreview
+        preview={preview}
+        textOf={(found) =>
+          found ? targetText(found) + effectText(found) : 'Somebody has deleted this consumer.'
+        }
+      />
     </Dialog>
   )
 }
 
-function effectOf(event: StoredEvent, handled: number): string {
-  const { sequence, time } = event
+function parseTarget(text: string, cursor: CursorName): ParsedText<string> {
+  const position = typedPosition(text, zone.value)
+  const parsed = positionOfText(position, 0n)
+  const isSequence = 'value' in parsed && typeof parsed.value === 'number'
+  if (position.startsWith('cursor:') || (isSequence && isOverSeveral(cursor)))
+    return { expected: 'start, end, a time or an id' }
+  return 'value' in parsed ? { value: position } : parsed
+}
+
+function targetText({ event, isEnd }: Move): string {
+  if (event === undefined) return isEnd ? 'This is the end, so the next event is a new one. ' : ''
   const received = receiptOf(event)
   const receipt = received === undefined ? '' : `, received ${timeText(received)}`
-  const next = `The next event is that of ${timeText(time)}${receipt}. `
-  if (sequence <= handled)
-    return `${next}The consumer gets ${plural(handled - sequence + 1, 'event')} again.`
-  const skipped = sequence - handled - 1
-  return skipped === 0
-    ? next
-    : `${next}The consumer never gets the ${plural(skipped, 'event')} before it.`
+  return `The next event is that of ${timeText(event.time)}${receipt}. `
+}
+
+function effectText({ skipped: { count, bound }, repeated }: Move): string {
+  const skipped = bound ? `${bound} ${plural(count, 'event')}` : count > 0 && plural(count, 'event')
+  const again =
+    repeated === 'some' ? 'its finished events from there on' : plural(repeated, 'event')
+  return (
+    (skipped ? `It never gets ${skipped}.` : 'It skips no event.') +
+    (repeated === 0 ? '' : ` It gets ${again} again.`)
+  )
 }

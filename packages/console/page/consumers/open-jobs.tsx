@@ -8,6 +8,7 @@ import type { Cursor, EventReference } from '../server/answers.js'
 import type { WorkWithBacklog } from '../server/consumer-work.js'
 import { mayInAll } from '../server/cursors.js'
 import { timeOfId } from '../server/ids.js'
+import { isInPostgres } from '../server/status.js'
 import { JobHeaders, JobRow } from '../topics/job-row.js'
 import { runningOf } from './job-counts.js'
 import { RetryNowDialog } from './retry-now.js'
@@ -68,8 +69,8 @@ export function RunningJobs(props: ListProps): JSX.Element {
 }
 
 /** The jobs that have failed come before those that were only postponed. */
-export function DelayedJobs(props: ListProps & { readonly onRetried: () => void }): JSX.Element {
-  const { cursor, work, onRetried } = props
+export function DelayedJobs(props: ListProps): JSX.Element {
+  const { cursor, work } = props
   const [asked, setAsked] = useState<{ job?: EventReference }>()
   const mayRetry = mayInAll('consume', cursor)
   const jobs = [...work.delayed].sort((a, b) => Math.sign(b.attempts) - Math.sign(a.attempts))
@@ -79,7 +80,7 @@ export function DelayedJobs(props: ListProps & { readonly onRetried: () => void 
     { title: 'Error', look: '' },
     ...(mayRetry ? [{ title: 'Actions', look: 'buttons' }] : []),
   ]
-  const unknown = mayInAll('read', cursor) ? 'not known' : 'needs the permission read'
+  const unknown = mayInAll('read', cursor) ? missingErrorText() : 'needs the permission read'
   return (
     <>
       {mayRetry && jobs.length > 1 && (
@@ -102,7 +103,7 @@ export function DelayedJobs(props: ListProps & { readonly onRetried: () => void 
             <td>
               <Moment time={job.nextAttemptAt} />
             </td>
-            <td class="name">
+            <td class="name error">
               {job.error ?? (
                 <span class="quiet">{job.attempts === 0 ? 'none: postponed' : unknown}</span>
               )}
@@ -118,15 +119,16 @@ export function DelayedJobs(props: ListProps & { readonly onRetried: () => void 
         )}
       </JobTable>
       {asked && (
-        <RetryNowDialog
-          cursor={cursor}
-          job={asked.job}
-          onRetried={onRetried}
-          onClose={() => setAsked(undefined)}
-        />
+        <RetryNowDialog cursor={cursor} job={asked.job} onClose={() => setAsked(undefined)} />
       )}
     </>
   )
+}
+
+function missingErrorText(): string {
+  return isInPostgres.value
+    ? 'The worker gave none, or it was erased.'
+    : 'The worker gave none, or a restart or an erasure has dropped it. The log keeps these errors only in memory, because they may quote events.'
 }
 
 interface JobTableProps<Job> extends Pick<ListProps, 'length' | 'onMore'> {

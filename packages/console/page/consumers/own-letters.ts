@@ -5,7 +5,7 @@ import { loadCursor, reads } from '../server/cursors.js'
 import { originOf, replayConsumer } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
 import { type RequestOptions, call } from '../server/request.js'
-import { may } from '../server/rights.js'
+import { maySeeCursors } from '../server/rights.js'
 
 export interface OwnLetters {
   /** The newest first. */
@@ -59,7 +59,7 @@ async function settledIn(
   topic: string,
   options: RequestOptions,
 ): Promise<{ lastOpen: (sequence: number) => number; areOpen: boolean }> {
-  const mayAsk = may('consume', topic) || may('admin', topic)
+  const mayAsk = maySeeCursors(topic)
   const path = workPath({ topic, consumer: replayConsumer }, rangesMax)
   const { handled = [] } = mayAsk ? await call<ConsumerWork>(path, options) : {}
   return {

@@ -5,7 +5,7 @@ import { agoText } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { useLast } from '../parts/use-last.js'
 import type { Cursor, EventPage } from '../server/answers.js'
-import { isOverSeveral, mayInAll, prefixOf, topicsOf } from '../server/cursors.js'
+import { isOverSeveral, mayInAll, readOf } from '../server/cursors.js'
 import { idText } from '../server/ids.js'
 import { pathOf } from '../server/path.js'
 import { EventTable } from '../topics/event-table.js'
@@ -58,10 +58,8 @@ export function PlainCursor({ cursor }: { cursor: Cursor }): JSX.Element {
 }
 
 function NextEvents({ cursor }: { cursor: Cursor }): JSX.Element {
-  const prefix = prefixOf(cursor)
-  const topics = prefix === undefined ? { topic: topicsOf(cursor) } : { prefix }
   const path = pathOf(['v1', 'events'], {
-    ...topics,
+    ...readOf(cursor),
     from: `after:${idText(cursor.id)}`,
     limit: eventsMax,
   })

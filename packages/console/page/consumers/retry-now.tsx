@@ -1,7 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
+import type { Outcome } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
+import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { Cursor, EventReference } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
@@ -11,19 +13,23 @@ interface RetryNowProps {
   readonly cursor: Cursor
   /** Undefined for all delayed jobs. */
   readonly job: EventReference | undefined
-  readonly onRetried: () => void
   readonly onClose: () => void
 }
 
 /** Asks before it ends the delay of one job, or of all. */
-export function RetryNowDialog({ cursor, job, onRetried, onClose }: RetryNowProps): JSX.Element {
+export function RetryNowDialog({ cursor, job, onClose }: RetryNowProps): JSX.Element {
   const { topic, consumer } = cursor
   // The question must not change while the operator reads it.
   const [count] = useState(cursor.retrying ?? 0)
-  const retry = async (): Promise<void> => {
+  const retry = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'retry'])
-    await call(path, { method: 'POST', body: job ? { id: job.id } : {} })
-    onRetried()
+    const body = job ? { id: job.id } : {}
+    const ended = await call<{ count: number }>(path, { method: 'POST', body })
+    const text =
+      ended.count === 0
+        ? 'No delay was left to end.'
+        : `Ended the delay of ${plural(ended.count, 'job')}.`
+    return outcomeForWorkers(text, [cursor])
   }
   const what = job ? `${job.topic} #${job.sequence}` : plural(count, 'delayed job')
   return (

@@ -31,7 +31,7 @@ export function ScheduledJobs({
   cursor: CursorName
   schedule: Answer<Schedule>
 }): JSX.Element {
-  const { result, problem, reload } = schedule
+  const { result, problem } = schedule
   if (!mayInAll('read', cursor))
     return <Empty>To see these jobs, you need the permission read for the consumer's topics.</Empty>
   if (result === undefined) return <Problem text={problem} />
@@ -40,7 +40,7 @@ export function ScheduledJobs({
   return (
     <>
       <Problem text={problem} />
-      <ScheduledEvents events={result.events} onChange={reload} />
+      <ScheduledEvents events={result.events} />
       {result.events.length === 0 ? (
         <Empty>No job is scheduled.</Empty>
       ) : (

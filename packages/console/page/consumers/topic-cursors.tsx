@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { Problem } from '../parts/notice.js'
 import { countText } from '../parts/quantity.js'
+import { changeQuery, numberIn, route } from '../parts/route.js'
 import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor } from '../server/answers.js'
 import { cursorsPathOf, keyOf, loadCursors } from '../server/cursors.js'
-import { may } from '../server/rights.js'
+import { maySeeCursors } from '../server/rights.js'
 import { linkToConsumer, topicsText } from './consumer-link.js'
 import { LastProgress, Position, lagText } from './cursor-parts.js'
 import { TroubleBadges } from './trouble-badges.js'
@@ -18,13 +18,20 @@ const firstLength = 4
 const addedLength = 100
 
 /** The cursors and consumers that read a topic. Those that hold its events come first, and then those with trouble. */
-export function TopicCursors({ topic }: { topic: string }): JSX.Element {
+export function TopicCursors({
+  topic,
+  version,
+}: {
+  topic: string
+  version: string | undefined
+}): JSX.Element {
   zone.use()
-  const [length, setLength] = useState(firstLength)
-  const maySee = may('consume', topic) || may('admin', topic)
+  const length = numberIn(route.use().query['cursors']) ?? firstLength
+  const maySee = maySeeCursors(topic)
   const { result, problem } = useAnswer(maySee ? cursorsPathOf({ topic }) : undefined, {
     load: loadCursors,
     everyMs: refreshMs,
+    version,
   })
   const cursors = sorted(result?.cursors ?? [], 'trouble').sort(
     (a, b) => Number(holdsEvents(b)) - Number(holdsEvents(a)),
@@ -74,7 +81,10 @@ export function TopicCursors({ topic }: { topic: string }): JSX.Element {
       {cursors.length > length && (
         <p class="pager">
           These are {countText(length)} of {countText(cursors.length)}.
-          <button type="button" onClick={() => setLength(length + addedLength)}>
+          <button
+            type="button"
+            onClick={() => changeQuery({ cursors: String(length + addedLength) })}
+          >
             Show more
           </button>
         </p>

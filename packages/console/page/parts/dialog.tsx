@@ -1,6 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Problem } from './notice.js'
+import { type Outcome, shortfall, showOutcome } from './outcome.js'
+import { refreshAnswers } from './use-answer.js'
 
 interface DialogProps {
   readonly title: string
@@ -12,33 +14,44 @@ interface DialogProps {
   readonly isDangerous?: boolean
   /** False while something is missing. */
   readonly isReady?: boolean
-  /** The dialog closes when this resolves, and shows why it rejects. */
-  readonly onAction: () => Promise<unknown>
+  /** The dialog closes when this resolves, and stays to show why it rejects. */
+  readonly onAction: () => Promise<Outcome>
   readonly onClose: () => void
   readonly children: ComponentChildren
 }
 
-/** Asks before something happens. Escape and 'Cancel' leave everything as it is. */
+/**
+ * Every action goes through this. It asks first, and Escape and 'Cancel' leave everything as it is. Afterwards it reports
+ * the outcome, and refreshes the page.
+ */
 export function Dialog(props: DialogProps): JSX.Element {
   const { title, action, isDangerous = false, isReady = true, onAction, onClose, children } = props
   const dialog = useRef<HTMLDialogElement>(null)
   const [problem, setProblem] = useState<string>()
   const [isBusy, setIsBusy] = useState(false)
   useEffect(() => {
+    showOutcome(undefined)
     dialog.current?.showModal()
   }, [])
-  const act = (event: Event): void => {
+  const act = async (event: Event): Promise<void> => {
     event.preventDefault()
     setIsBusy(true)
     setProblem(undefined)
-    onAction().then(onClose, (error: Error) => {
-      setProblem(error.message)
+    try {
+      showOutcome(await onAction())
+      if (dialog.current) onClose()
+    } catch (error) {
+      const { message } = error as Error
+      if (dialog.current) setProblem(message)
+      else showOutcome(shortfall(message))
       setIsBusy(false)
-    })
+    }
+    // An action that fails may have done a part of its work.
+    refreshAnswers()
   }
   return (
     <dialog ref={dialog} aria-labelledby="dialog-title" onClose={onClose}>
-      <form onSubmit={act}>
+      <form onSubmit={(event) => void act(event)}>
         <h2 id="dialog-title">{title}</h2>
         {children}
         <Problem text={problem} />

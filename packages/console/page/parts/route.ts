@@ -41,6 +41,11 @@ export function linkTo(
   return `#/${parts.map(encodeURIComponent).join('/')}${text === '' ? '' : `?${text}`}`
 }
 
+/** A parameter that is a count or a sequence; undefined if it is missing or anything else. */
+export function numberIn(text: string | undefined): number | undefined {
+  return /^[1-9]\d{0,14}$/.test(text ?? '') ? Number(text) : undefined
+}
+
 /** Changes the parameters of the present place. */
 export function changeQuery(changes: Readonly<Record<string, string | undefined>>): void {
   location.hash = linkTo(route.value.parts, { ...route.value.query, ...changes })

@@ -21,7 +21,7 @@ export function ScopeChoice(): JSX.Element | null {
       aria-label="Topics that you may read"
       value={chosen}
       onChange={(event) => {
-        changeQuery({ in: event.currentTarget.value, after: undefined })
+        changeQuery({ in: event.currentTarget.value, after: undefined, page: undefined })
       }}
     >
       {[...new Set([...readableScopes(), chosen])].map((scope) => (

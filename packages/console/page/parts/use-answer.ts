@@ -1,12 +1,13 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
-import { type RequestOptions, type ServerError, call } from '../server/request.js'
+import { type RequestOptions, type ServerError, call, isTransient } from '../server/request.js'
+import { Store } from '../store.js'
 
-/** What is known of an answer. The old one stays while the next one is on its way. */
+/** What is known of an answer. The old one stays while the next one is on its way, and during an outage. */
 export interface Answer<Result> {
   readonly result: Result | undefined
   readonly problem: string | undefined
   /** The error code of the problem. */
-  readonly code?: string
+  readonly code: string | undefined
   readonly isLoading: boolean
   /** Asks again. */
   readonly reload: () => void
@@ -17,73 +18,100 @@ interface AnswerOptions<Result> {
   readonly load?: (path: string, options: RequestOptions) => Promise<Result>
   /** Asks again this often. */
   readonly everyMs?: number | undefined
+  /** Asks again when this has changed, but lets a running request end first. */
+  readonly version?: string | undefined
+  /** Does not ask again after an action. */
+  readonly ignoresActions?: boolean
+}
+
+interface State<Result> {
+  readonly path?: string
+  readonly result?: Result | undefined
+  readonly error?: ServerError
+  /** The number of transient errors in a row. */
+  readonly failures?: number
+  readonly isLoading: boolean
 }
 
 /** Asking again cancels the running request, so a slow one gets this much time. */
 const slowAnswerMs = 30_000
+const retryMsMin = 500
+const retryMsMax = 10_000
 
-/** Gets an answer of the server, and the next one when the path changes. Without a path, there is none. */
+const actionCount = new Store(0)
+
+/** Makes all answers on the page load again. An action may change any of them. */
+export function refreshAnswers(): void {
+  actionCount.set(actionCount.value + 1)
+}
+
+/**
+ * Gets an answer of the server, and the next one when the path changes, after each action, and after a transient error.
+ * Without a path, there is none.
+ */
 export function useAnswer<Result>(
   path: string | undefined,
-  { everyMs, load = call }: AnswerOptions<Result> = {},
+  { everyMs, version, ignoresActions, load = call }: AnswerOptions<Result> = {},
 ): Answer<Result> {
-  const [state, setState] = useState<Omit<Answer<Result>, 'reload'>>(nothing)
+  const [known, setKnown] = useState<State<Result>>({ isLoading: false })
   const [asked, setAsked] = useState(0)
-  const shown = useRef<string | undefined>(undefined)
+  const actions = actionCount.use()
+  const askedVersion = useRef(version)
+  // The page must not show the answer for another path, and the first rendering comes before the effect.
+  const ofPath = (state: State<Result>): State<Result> =>
+    state.path === path ? state : { isLoading: path !== undefined }
   useEffect(() => {
+    askedVersion.current = version
     if (path === undefined) {
-      setState(nothing)
+      setKnown({ isLoading: false })
       return undefined
     }
     const ending = new AbortController()
     const { signal } = ending
-    // The page must not show the answer for another path.
-    setState(({ result }) => ({
-      result: shown.current === path ? result : undefined,
-      problem: undefined,
-      isLoading: true,
-    }))
+    setKnown((before) => ({ ...ofPath(before), path, isLoading: true }))
     load(path, { signal }).then(
       (result) => {
-        if (signal.aborted) return
-        shown.current = path
-        setState({ result, problem: undefined, isLoading: false })
+        if (!signal.aborted) setKnown({ path, result, isLoading: false })
       },
-      ({ message, code }: ServerError) => {
-        if (!signal.aborted) {
-          setState((before) => ({ ...before, problem: message, code, isLoading: false }))
-        }
+      (error: ServerError) => {
+        if (signal.aborted) return
+        setKnown(({ result, failures = 0 }) => ({
+          path,
+          error,
+          isLoading: false,
+          ...(isTransient(error) && { result, failures: failures + 1 }),
+        }))
       },
     )
     return () => {
       ending.abort()
     }
-  }, [path, asked])
+  }, [path, asked, ignoresActions ? 0 : actions])
   const reload = useCallback(() => {
     setAsked((count) => count + 1)
   }, [])
-  const waitMs = everyMs && (state.isLoading ? slowAnswerMs : everyMs)
+  const { result, error, failures, isLoading } = ofPath(known)
   useEffect(() => {
-    if (waitMs === undefined) return undefined
-    const timer = setInterval(() => {
-      if (!document.hidden) reload()
-    }, waitMs)
-    return () => {
-      clearInterval(timer)
-    }
-  }, [waitMs])
-  useEffect(() => {
-    if (everyMs === undefined) return undefined
-    const catchUp = (): void => {
-      if (!document.hidden) reload()
-    }
-    document.addEventListener('visibilitychange', catchUp)
-    return () => {
-      document.removeEventListener('visibilitychange', catchUp)
-    }
-  }, [everyMs])
-  // The first rendering with a new path comes before the effect.
-  return { ...state, result: shown.current === path ? state.result : undefined, reload }
+    if (!isLoading && askedVersion.current !== version) reload()
+  }, [version, known])
+  const retryMs = failures && Math.min(retryMsMin * 2 ** failures, retryMsMax, everyMs ?? Infinity)
+  const pauseMs = retryMs ?? everyMs
+  useRepetition(reload, pauseMs && isLoading ? slowAnswerMs : pauseMs)
+  return { result, problem: error?.message, code: error?.code, isLoading, reload }
 }
 
-const nothing = { result: undefined, problem: undefined, isLoading: false }
+/** A hidden tab rests, and catches up when it is shown. */
+function useRepetition(repeat: () => void, everyMs: number | undefined): void {
+  useEffect(() => {
+    if (everyMs === undefined) return undefined
+    const repeatIfShown = (): void => {
+      if (!document.hidden) repeat()
+    }
+    const timer = setInterval(repeatIfShown, everyMs)
+    document.addEventListener('visibilitychange', repeatIfShown)
+    return () => {
+      clearInterval(timer)
+      document.removeEventListener('visibilitychange', repeatIfShown)
+    }
+  }, [everyMs])
+}

@@ -1,7 +1,7 @@
 import { useAnswer } from './use-answer.js'
 import { type ConsumerWork, workPath } from '../server/consumer-work.js'
 import { replayConsumer } from '../server/dead-letter.js'
-import { may } from '../server/rights.js'
+import { maySeeCursors } from '../server/rights.js'
 
 const rangesMax = 1000
 const refreshMs = 5000
@@ -11,13 +11,12 @@ interface SettledLetters {
   readonly isKnown: boolean
   /** The first sequence from this one on that is neither retried nor discarded, as far as the user may know. */
   readonly firstOpen: (sequence: number) => number
-  readonly reload: () => void
 }
 
 export function useSettledLetters(topic: string | undefined): SettledLetters {
-  const mayAsk = topic !== undefined && (may('consume', topic) || may('admin', topic))
+  const mayAsk = topic !== undefined && maySeeCursors(topic)
   const path = mayAsk ? workPath({ topic, consumer: replayConsumer }, rangesMax) : undefined
-  const { result, problem, reload } = useAnswer<ConsumerWork>(path, { everyMs: refreshMs })
+  const { result, problem } = useAnswer<ConsumerWork>(path, { everyMs: refreshMs })
   return {
     isKnown: !mayAsk || (result ?? problem) !== undefined,
     firstOpen: (sequence) =>
@@ -25,6 +24,5 @@ export function useSettledLetters(topic: string | undefined): SettledLetters {
         (at, { from, to }) => (from <= at && at <= to ? to + 1 : at),
         sequence,
       ),
-    reload,
   }
 }

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { Dialog } from '../parts/dialog.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { timeText } from '../parts/time.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
@@ -7,8 +8,6 @@ import { type ScheduledEvent, conditionText } from './scheduled-event.js'
 
 interface RunDialogProps {
   readonly event: ScheduledEvent
-  /** Gets a sentence about what happened. */
-  readonly onRun: (outcome: string) => void
   readonly onClose: () => void
 }
 
@@ -18,15 +17,15 @@ const outcomes = {
   gone: 'was appended, replaced or removed meanwhile.',
 }
 
-export function RunDialog({ event, onRun, onClose }: RunDialogProps): JSX.Element {
+export function RunDialog({ event, onClose }: RunDialogProps): JSX.Element {
   const { topic, key, at, position, unless, recurrence } = event
-  const run = async (): Promise<void> => {
+  const run = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'run-scheduled'])
     const { outcome } = await call<{ outcome: keyof typeof outcomes }>(path, {
       method: 'POST',
       body: { position },
     })
-    onRun(`${key} ${outcomes[outcome]}`)
+    return (outcome === 'appended' ? done : shortfall)(`${key} ${outcomes[outcome]}`)
   }
   return (
     <Dialog title="Run the scheduled event now?" action="Run" onAction={run} onClose={onClose}>

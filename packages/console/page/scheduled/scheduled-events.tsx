@@ -1,63 +1,25 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
 import { linkTo } from '../parts/route.js'
 import { agoText, timeText } from '../parts/time.js'
-import { pathOf } from '../server/path.js'
-import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { Labels } from '../topics/labels.js'
 import { previewsOf } from '../topics/previews.js'
+import { RemoveDialog } from './remove-dialog.js'
 import { RunDialog } from './run-dialog.js'
 import { type ScheduledEvent, conditionText, recurrenceText } from './scheduled-event.js'
 
-interface ScheduledEventsProps {
-  readonly events: readonly ScheduledEvent[]
-  readonly onChange: () => void
-}
-
 /** A table of scheduled events, with the dialogs that run or remove one. */
-export function ScheduledEvents({ events, onChange }: ScheduledEventsProps): JSX.Element {
+export function ScheduledEvents({ events }: { events: readonly ScheduledEvent[] }): JSX.Element {
   const [running, setRunning] = useState<ScheduledEvent>()
-  const [outcome, setOutcome] = useState<string>()
   const [removing, setRemoving] = useState<ScheduledEvent>()
   return (
     <>
-      <p role="status">{outcome}</p>
       {events.length > 0 && (
         <ScheduledTable events={events} onRun={setRunning} onRemove={setRemoving} />
       )}
-      {running && (
-        <RunDialog
-          event={running}
-          onRun={(text) => {
-            setOutcome(text)
-            onChange()
-          }}
-          onClose={() => {
-            setRunning(undefined)
-          }}
-        />
-      )}
-      {removing && (
-        <Dialog
-          title="Remove the scheduled event?"
-          action="Remove"
-          onAction={async () => {
-            const parts = ['v1', 'topics', removing.topic, 'scheduled', removing.key]
-            await call(pathOf(parts), { method: 'DELETE' })
-            onChange()
-          }}
-          onClose={() => {
-            setRemoving(undefined)
-          }}
-        >
-          <p>
-            The log will not append <b>{removing.key}</b> to <b>{removing.topic}</b>.
-            {removing.recurrence && ' This ends all its occurrences.'}
-          </p>
-        </Dialog>
-      )}
+      {running && <RunDialog event={running} onClose={() => setRunning(undefined)} />}
+      {removing && <RemoveDialog event={removing} onClose={() => setRemoving(undefined)} />}
     </>
   )
 }

@@ -15,7 +15,7 @@ export function ScheduledList(): JSX.Element {
   zone.use()
   const { topic, key, after, in: scope } = route.use().query
   const selector = topic === undefined ? chosenSelector() : { topic }
-  const { result, problem, reload } = useAnswer(
+  const { result, problem } = useAnswer(
     selector && pathOf(['v1', 'scheduled'], { ...selector, key, after }),
     {
       load: (_, options) => readScheduled({ ...selector, key, after }, options),
@@ -35,7 +35,7 @@ export function ScheduledList(): JSX.Element {
         </div>
       </header>
       <Problem text={problem} />
-      <ScheduledEvents events={events} onChange={reload} />
+      <ScheduledEvents events={events} />
       {selector === undefined && <NoScope />}
       {result !== undefined && events.length === 0 && (
         <Empty>

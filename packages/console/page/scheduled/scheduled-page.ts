@@ -1,6 +1,6 @@
 /** Reads a page of scheduled events, or searches their keys. */
 import type { Selector } from '../parts/selector.js'
-import { pathOf } from '../server/path.js'
+import { type QueryParameters, pathOf } from '../server/path.js'
 import { type RequestOptions, call } from '../server/request.js'
 import type { ScheduledEvent } from './scheduled-event.js'
 
@@ -25,7 +25,7 @@ export async function readScheduled(
   { topic, prefix, key, after }: ScheduledQuery,
   options: RequestOptions,
 ): Promise<ScheduledPage> {
-  const read = async (query: Parameters<typeof pathOf>[1]): Promise<ScheduledPage['events']> =>
+  const read = async (query: QueryParameters): Promise<ScheduledPage['events']> =>
     (await call<ScheduledPage>(pathOf(['v1', 'scheduled'], { topic, prefix, ...query }), options))
       .events
   if (key === undefined) {

@@ -13,9 +13,9 @@ export interface EventReference {
 }
 
 export interface Retention {
-  readonly ageMs?: number
-  readonly bytes?: number
-  readonly count?: number
+  readonly ageMs?: number | undefined
+  readonly bytes?: number | undefined
+  readonly count?: number | undefined
 }
 
 export interface TopicDescription {
@@ -149,6 +149,7 @@ export interface LogStatus {
   readonly store: { readonly type: string; readonly reason?: string }
   readonly indexIntervalMs: number
   readonly isInCluster?: true
+  readonly grpc?: { readonly port: number; readonly tls: boolean }
   readonly postgres?: DatabaseStatus
 }
 

@@ -1,8 +1,8 @@
 /** The list of cursors, and the names of their topics. */
 import type { Cursor } from './answers.js'
-import { pathOf } from './path.js'
+import { type QueryParameters, pathOf } from './path.js'
 import { type RequestOptions, call } from './request.js'
-import { type Right, may } from './rights.js'
+import { type Right, may, maySeeCursors } from './rights.js'
 
 export type CursorName = Pick<Cursor, 'topic' | 'consumer'>
 
@@ -65,6 +65,16 @@ export function topicsOf({ topic }: CursorName): string[] {
 /** Whether the user has a right in all topics of a cursor. */
 export function mayInAll(right: Right, cursor: CursorName): boolean {
   return topicsOf(cursor).every((topic) => may(right, topic))
+}
+
+export function maySee(cursor: CursorName): boolean {
+  return topicsOf(cursor).every(maySeeCursors)
+}
+
+/** The parameters with which a read gets the events of a cursor's topics. */
+export function readOf(cursor: CursorName): QueryParameters {
+  const prefix = prefixOf(cursor)
+  return prefix === undefined ? { topic: topicsOf(cursor) } : { prefix }
 }
 
 export function reads(cursor: CursorName, topic: string): boolean {

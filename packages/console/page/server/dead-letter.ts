@@ -1,4 +1,5 @@
 import type { DeadLetterOrigin, StoredEvent } from './answers.js'
+import type { CursorName } from './cursors.js'
 
 /** The cursor that notes which dead letters were retried or discarded. It has no workers. */
 export const replayConsumer = 'dead-letter-replay'
@@ -7,4 +8,9 @@ export const replayConsumer = 'dead-letter-replay'
 export function originOf({ metadata }: StoredEvent): DeadLetterOrigin | undefined {
   const origin = metadata?.['deadLetter'] as Partial<DeadLetterOrigin> | null | undefined
   return typeof origin?.consumer === 'string' ? (origin as DeadLetterOrigin) : undefined
+}
+
+/** The consumer that has given the event up. */
+export function consumerOf({ topic, consumer, consumerTopics }: DeadLetterOrigin): CursorName {
+  return { topic: consumerTopics ?? topic, consumer }
 }

@@ -6,10 +6,26 @@ const sessionEnded = 'Your session has ended; reload the page'
 /** An error that the server has answered. */
 export class ServerError extends Error {
   readonly code: string
+  readonly status: number | undefined
 
-  constructor(message: string, code: string) {
+  constructor(message: string, code: string, status?: number) {
     super(message)
     this.code = code
+    this.status = status
+  }
+}
+
+/** Whether the same request may succeed later. The error may also come from the web client. */
+export function isTransient(error: unknown): boolean {
+  const { code, status = 0 } = error as Partial<ServerError>
+  const isOutage = code === 'GOETHE_UNAVAILABLE' || code === 'GOETHE_DEADLINE'
+  return isOutage || status >= 500 || [408, 421, 429].includes(status)
+}
+
+/** For `catch`: turns the errors with this code into undefined. */
+export function ignoring(code: string): (error: unknown) => undefined {
+  return (error) => {
+    if (!(error instanceof ServerError && error.code === code)) throw error
   }
 }
 
@@ -26,7 +42,7 @@ export interface RequestOptions {
 /** Returns the JSON of the answer. Rejects with ServerError. */
 export async function call<Result>(path: string, options: RequestOptions = {}): Promise<Result> {
   const response = await request(path, options)
-  return (await response.json()) as Result
+  return (await response.json().catch(unanswered(options))) as Result
 }
 
 export async function request(path: string, options: RequestOptions = {}): Promise<Response> {
@@ -41,10 +57,7 @@ export async function request(path: string, options: RequestOptions = {}): Promi
     cache: 'no-store',
     ...(json !== undefined && { body: json }),
     ...(signal && { signal }),
-  }).catch((error: unknown) => {
-    if (signal?.aborted === true) throw error
-    throw new ServerError('The server does not answer', 'GOETHE_UNAVAILABLE')
-  })
+  }).catch(unanswered(options))
   // The API never redirects, but the login in front of it may.
   if (response.redirected) throw new ServerError(sessionEnded, '')
   if (response.ok) return response
@@ -52,5 +65,13 @@ export async function request(path: string, options: RequestOptions = {}): Promi
   const { message = `The server answered with status ${response.status}`, code = '' } = problem
   if (response.status === 401 && code === '') throw new ServerError(sessionEnded, '')
   if (code === 'GOETHE_UNAUTHENTICATED') token.reject()
-  throw new ServerError(message, code)
+  throw new ServerError(message, code, response.status)
+}
+
+function unanswered({ method = 'GET', signal }: RequestOptions): (error: unknown) => never {
+  return (error) => {
+    if (signal?.aborted === true) throw error
+    const doubt = method === 'GET' ? '' : ', so the change may or may not have happened'
+    throw new ServerError(`The server does not answer${doubt}`, 'GOETHE_UNAVAILABLE')
+  }
 }

@@ -17,6 +17,10 @@ export function may(right: Right, topic: string): boolean {
   return granted(right).some((topics) => covers(topics, topic))
 }
 
+export function maySeeCursors(topic: string): boolean {
+  return may('consume', topic) || may('admin', topic)
+}
+
 export function maySomewhere(right: Right): boolean {
   return granted(right).length > 0
 }

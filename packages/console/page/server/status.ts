@@ -2,17 +2,21 @@
 import { Store } from '../store.js'
 import type { LogStatus } from './answers.js'
 import { indexInterval } from './index-interval.js'
-import { call } from './request.js'
+import { type RequestOptions, call } from './request.js'
 
 export const isInPostgres = new Store(false)
 
 /** True also while the status is unknown, because a cluster may be in trouble then. */
 export const mayBeInCluster = new Store(true)
 
-export async function loadStatus(): Promise<void> {
-  const status = await call<LogStatus>('v1/status').catch(() => undefined)
-  if (status === undefined) return
+/** Undefined for a console in an application, and for that of `goethe open` on a directory or a database. */
+export const grpcListener = new Store<LogStatus['grpc']>(undefined)
+
+export async function loadStatus(path: string, options: RequestOptions): Promise<LogStatus> {
+  const status = await call<LogStatus>(path, options)
   indexInterval.set(status.indexIntervalMs)
   mayBeInCluster.set(status.isInCluster === true)
   isInPostgres.set(status.postgres !== undefined)
+  grpcListener.set(status.grpc)
+  return status
 }

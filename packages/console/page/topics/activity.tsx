@@ -1,16 +1,27 @@
 import type { JSX } from 'preact'
-import { useMemo } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { Problem } from '../parts/notice.js'
 import { countText, plural } from '../parts/quantity.js'
-import { changeQuery, route } from '../parts/route.js'
+import { changeQuery } from '../parts/route.js'
 import { TimeChart } from '../parts/time-chart.js'
 import { timeText } from '../parts/time.js'
+import { useLast } from '../parts/use-last.js'
+import type { EventFilter } from './event-filter.js'
 import { type ChartRange, useBars } from './use-bars.js'
 
+interface ActivityProps extends ChartRange {
+  readonly filter: EventFilter
+  /** Changes with the topic's events. */
+  readonly version: string | undefined
+}
+
 /** Events over time. Drag over the chart to choose a range, or click to go to a time. */
-export function Activity(range: ChartRange): JSX.Element {
-  const { from, to } = route.use().query
-  const { bars: buckets, problem, barMs = 0, isForcedToUtc } = useBars(range)
+export function Activity({ filter, version, ...range }: ActivityProps): JSX.Element {
+  const { from, to, type, tags } = filter
+  // New bars would end a drag.
+  const [isDragging, setIsDragging] = useState(false)
+  const shownVersion = useLast(isDragging ? undefined : version)
+  const { bars: buckets, problem, barMs = 0, isForcedToUtc } = useBars(range, shownVersion)
   const points = useMemo(
     () =>
       (buckets ?? []).map(({ start, count }) => ({ time: Date.parse(start) / 1000, value: count })),
@@ -18,12 +29,20 @@ export function Activity(range: ChartRange): JSX.Element {
   )
   const total = points.reduce((sum, { value }) => sum + value, 0)
   const most = buckets?.reduce((one, other) => (other.count > one.count ? other : one), buckets[0]!)
-  const label =
+  const counts =
     most === undefined || total === 0
       ? 'No events'
       : `${plural(total, 'event')}, with a peak of ${countText(most.count)} at ${timeText(most.start)}`
+  // The log counts events only by their times.
+  const isWider = type !== undefined || tags.length > 0
+  const label = isWider ? `The chart ignores Type and Tags. Without them: ${counts}` : counts
   return (
-    <figure class="activity">
+    <figure
+      class="activity"
+      onPointerDown={() => setIsDragging(true)}
+      onPointerUp={() => setIsDragging(false)}
+      onPointerLeave={() => setIsDragging(false)}
+    >
       <Problem text={problem} />
       {points.length > 0 && (
         <TimeChart
@@ -31,10 +50,10 @@ export function Activity(range: ChartRange): JSX.Element {
           points={points}
           label={label}
           onRange={(first, last) => {
-            changeQuery({ from: dateText(first), to: dateText(last), at: undefined })
+            showStored({ from: dateText(first), to: dateText(last), at: undefined })
           }}
           onTime={(time) => {
-            changeQuery({ at: dateText(time) })
+            showStored({ at: dateText(time) })
           }}
         />
       )}
@@ -47,7 +66,7 @@ export function Activity(range: ChartRange): JSX.Element {
           <button
             type="button"
             onClick={() => {
-              changeQuery({ from: undefined, to: undefined })
+              showStored({ from: undefined, to: undefined })
             }}
           >
             All times
@@ -56,6 +75,10 @@ export function Activity(range: ChartRange): JSX.Element {
       </figcaption>
     </figure>
   )
+}
+
+function showStored(positions: Readonly<Record<string, string | undefined>>): void {
+  changeQuery({ ...positions, page: undefined, live: undefined })
 }
 
 function dateText(seconds: number): string {

@@ -1,53 +1,33 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
+import { Field } from '../parts/field.js'
+import { type Outcome, done } from '../parts/outcome.js'
+import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
-import type { ActionDialogProps } from './action-props.js'
 import { appendJson } from './append-json.js'
 
-export function AppendDialog({ topic, onChange, onClose }: ActionDialogProps): JSX.Element {
+export function AppendDialog({ topic, onClose }: TopicDialogProps): JSX.Element {
   const [type, setType] = useState('')
   const [tags, setTags] = useState('')
   const [metadata, setMetadata] = useState('')
   const [payload, setPayload] = useState('')
-  const append = async (): Promise<void> => {
+  const append = async (): Promise<Outcome> => {
     const json = appendJson(topic, { type, tags, metadata, payload })
     await call(pathOf(['v1', 'append-all']), { method: 'POST', json })
-    onChange()
+    return done(`Appended the event to ${topic}.`)
   }
   return (
     <Dialog title={`Append to ${topic}`} action="Append" onAction={append} onClose={onClose}>
-      <label>
-        Type
-        <input
-          value={type}
-          placeholder="OrderPlaced"
-          onInput={(event) => {
-            setType(event.currentTarget.value)
-          }}
-        />
-      </label>
-      <label>
-        Tags, separated by spaces
-        <input
-          value={tags}
-          placeholder="order:17"
-          onInput={(event) => {
-            setTags(event.currentTarget.value)
-          }}
-        />
-      </label>
-      <label>
-        Metadata, as a JSON object
-        <input
-          value={metadata}
-          placeholder='{"schemaVersion": 2}'
-          onInput={(event) => {
-            setMetadata(event.currentTarget.value)
-          }}
-        />
-      </label>
+      <Field label="Type" hint="OrderPlaced" value={type} onChange={setType} />
+      <Field label="Tags, separated by spaces" hint="order:17" value={tags} onChange={setTags} />
+      <Field
+        label="Metadata, as a JSON object"
+        hint='{"schemaVersion": 2}'
+        value={metadata}
+        onChange={setMetadata}
+      />
       <label>
         Payload
         <textarea

@@ -1,6 +1,7 @@
 /** Turns a typed position into a place in the order of time, which means the same in both directions and in all topics. */
 import { futureTimeMsMax, isTimePosition, positionOfText } from '@goethe/core/internal'
 import type { Selector } from '../parts/selector.js'
+import { mistakeText } from '../parts/typed-values.js'
 import type { EventPlace, LogStatus } from '../server/answers.js'
 import { type CursorList, cursorsPathOf } from '../server/cursors.js'
 import { idText, timeOfId } from '../server/ids.js'
@@ -27,8 +28,7 @@ export async function boundaryOf(
   options: RequestOptions,
 ): Promise<Boundary> {
   const parsed = positionOfText(text, BigInt(Date.now()) * nanosecondsPerMs)
-  if ('expected' in parsed)
-    throw new Error(`"${field}" is '${text}', but should be ${parsed.expected}`)
+  if ('expected' in parsed) throw new Error(mistakeText(field, text, parsed))
   const { value } = parsed
   const seek = async (at: string): Promise<EventPlace | null> => {
     const path = pathOf(['v1', 'seek'], { topic, prefix, at })

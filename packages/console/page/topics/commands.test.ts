@@ -1,17 +1,25 @@
 import { expect, it } from 'vitest'
-import { curlCommand, goetheCommand, typeScriptCode } from './commands.js'
+import {
+  curlCommand,
+  goetheCommand,
+  isCommandTopic,
+  serverOptions,
+  typeScriptCode,
+} from './commands.js'
 import { filterOf } from './event-filter.js'
 
-const all = filterOf({ topic: 'orders' }, {})
+const data = '--data log'
+const all = { ...filterOf({ topic: 'orders' }, {}), limit: 100 }
 const some = {
   ...filterOf({ topic: "it's" }, { type: 'Paid', tags: 'order:17 eu', order: 'oldest' }),
   since: '2026-01-01',
+  limit: 100,
 }
 
 it('are for the events that the page shows', () => {
-  expect(goetheCommand(all)).toBe('goethe read orders --reverse --limit 100')
-  expect(goetheCommand(some)).toBe(
-    `goethe read 'it'\\''s' --type Paid --tag order:17 --tag eu --since 2026-01-01 --limit 100`,
+  expect(goetheCommand(all, data)).toBe('goethe read orders --reverse --limit 100 --data log')
+  expect(goetheCommand(some, data)).toBe(
+    `goethe read 'it'\\''s' --type Paid --tag order:17 --tag eu --since 2026-01-01 --limit 100 --data log`,
   )
   expect(curlCommand(all, 'http://127.0.0.1:1338', false)).toBe(
     `curl 'http://127.0.0.1:1338/v1/topics/orders/events?reverse=true&limit=100'`,
@@ -24,6 +32,14 @@ it('are for the events that the page shows', () => {
     `log.read("it's", { match: { types: ["Paid"], tags: ["order:17","eu"] }, ` +
       `since: new Date("2026-01-01"), limit: 100 })`,
   )
+})
+
+it('name the server, and keep a topic from looking like an option or a prefix', () => {
+  const server = serverOptions('[::1]', { port: 1337, tls: true })
+  expect(goetheCommand({ ...all, topic: '-dash' }, server)).toBe(
+    `goethe read --reverse --limit 100 --server 'goethe://[::1]:1337' --tls -- -dash`,
+  )
+  expect(isCommandTopic({ ...all, topic: 'a*' })).toBe(false)
 })
 
 it.each([
@@ -43,8 +59,9 @@ it.each(['newest', 'oldest'] as const)(
       since: '2026-01-01',
       until: '2026-02-01',
       start,
+      limit: 100,
     }
-    expect(goetheCommand(read)).toContain(
+    expect(goetheCommand(read, data)).toContain(
       `read 'acme/*' --since 2026-01-01 --until 2026-02-01 --from ${start} `,
     )
     expect(curlCommand(read, '', false)).toContain(

@@ -1,20 +1,32 @@
 /** The same read as a program or a terminal would do it. */
-import { type EventRead, eventsPath } from './event-filter.js'
+import type { LogStatus } from '../server/answers.js'
+import { eventsPath } from './event-filter.js'
+import type { LimitedRead } from './page-reads.js'
 import { positionCode } from './position-code.js'
 
-const limit = 100
-
 /** `origin` is where the server is, as the browser knows it. */
-export function curlCommand(read: EventRead, origin: string, hasToken: boolean): string {
+export function curlCommand(read: LimitedRead, origin: string, hasToken: boolean): string {
   const token = hasToken ? ` -H "Authorization: Bearer $GOETHE_TOKEN"` : ''
-  return `curl${token} ${quoted(`${origin}/${eventsPath(read, limit)}`)}`
+  return `curl${token} ${quoted(`${origin}/${eventsPath(read, read.limit)}`)}`
 }
 
-export function goetheCommand(read: EventRead): string {
-  const { topic, prefix, type, tags, since, until, start, order } = read
+/** The command line reads a name that ends with a star as a prefix. */
+export function isCommandTopic({ topic }: LimitedRead): boolean {
+  return !topic?.endsWith('*')
+}
+
+export function serverOptions(host: string, { port, tls }: NonNullable<LogStatus['grpc']>): string {
+  return `--server ${quoted(`goethe://${host}:${port}`)}${tls ? ' --tls' : ''}`
+}
+
+/** `logOptions` say where the log is. */
+export function goetheCommand(read: LimitedRead, logOptions: string): string {
+  const { topic, prefix, type, tags, since, until, start, order, limit } = read
+  const topics = topic ?? `${prefix ?? ''}*`
+  const looksLikeOption = topics.startsWith('-')
   const words = [
     'goethe read',
-    quoted(topic ?? `${prefix ?? ''}*`),
+    looksLikeOption ? '' : quoted(topics),
     ...option('--type', type),
     ...tags.flatMap((tag) => option('--tag', tag)),
     ...option('--since', since),
@@ -22,12 +34,14 @@ export function goetheCommand(read: EventRead): string {
     ...option('--from', start),
     order === 'newest' ? '--reverse' : '',
     `--limit ${limit}`,
+    logOptions,
+    looksLikeOption ? `-- ${quoted(topics)}` : '',
   ]
   return words.filter((word) => word !== '').join(' ')
 }
 
-export function typeScriptCode(read: EventRead): string {
-  const { topic, prefix, type, tags, since, until, start, order } = read
+export function typeScriptCode(read: LimitedRead): string {
+  const { topic, prefix, type, tags, since, until, start, order, limit } = read
   const topics =
     prefix === undefined ? JSON.stringify(topic ?? '*') : `{ prefix: ${JSON.stringify(prefix)} }`
   const match = [
@@ -51,7 +65,7 @@ function option(name: string, value: string | undefined): string[] {
   return value === undefined ? [] : [`${name} ${quoted(value)}`]
 }
 
-/** A word for a POSIX shell. */
+/** A word for a POSIX shell. In zsh, one that begins with `=` would name a program. */
 function quoted(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
+  return /^(?!=)[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

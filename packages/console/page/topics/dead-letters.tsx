@@ -1,42 +1,50 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
+import type { Outcome } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
+import { changeQuery, numberIn, route } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { EventPage } from '../server/answers.js'
 import { type CursorList, cursorsPath } from '../server/cursors.js'
-import { originOf } from '../server/dead-letter.js'
+import { consumerOf, originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
-import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { useSettledLetters } from '../parts/use-settled-letters.js'
 import { LetterTable } from './letter-table.js'
+import { replayLetters } from './replay-letters.js'
 
 const readMax = 100
 const pageSize = 10
-const refreshMs = 5000
+
+interface DeadLettersProps {
+  readonly topic: string
+  readonly firstSequence: number
+  /** Changes with the topic's events. */
+  readonly version: string | undefined
+}
 
 /** The dead letters in a topic that are neither retried nor discarded. */
 export function DeadLetters({
   topic,
   firstSequence,
-}: {
-  topic: string
-  firstSequence: number
-}): JSX.Element | null {
+  version,
+}: DeadLettersProps): JSX.Element | null {
   const [isAsking, setIsAsking] = useState(false)
-  const isDeadLetterTopic = useHasLetters(topic)
+  const isDeadLetterTopic = useHasLetters(topic, version)
   const settled = useSettledLetters(isDeadLetterTopic ? topic : undefined)
-  const [{ begin, searchFrom }, setPage] = useState({ begin: 1, searchFrom: 1 })
+  const begin = numberIn(route.use().query['letters']) ?? 1
   const setBegin = (sequence: number): void => {
-    setPage({ begin: sequence, searchFrom: sequence })
+    changeQuery({ letters: sequence === 1 ? undefined : String(sequence) })
   }
+  const [search, setSearch] = useState({ begin, from: begin })
+  const searchFrom = search.begin === begin ? search.from : begin
   const from = `seq:${settled.firstOpen(Math.max(searchFrom, firstSequence))}`
   const letters = useAnswer<EventPage>(
     isDeadLetterTopic && settled.isKnown
       ? pathOf(['v1', 'topics', topic, 'events'], { limit: readMax, from })
       : undefined,
-    { everyMs: refreshMs },
+    { version },
   )
   const waiting = (letters.result?.events ?? []).flatMap((event) => {
     const origin = originOf(event)
@@ -49,13 +57,14 @@ export function DeadLetters({
   // Other events of the topic may fill a whole read.
   const skipTo = waiting.length === 0 ? later : undefined
   useEffect(() => {
-    if (skipTo !== undefined) setPage({ begin, searchFrom: skipTo })
+    if (skipTo !== undefined) setSearch({ begin, from: skipTo })
   }, [skipTo])
   if (waiting.length === 0 && begin === 1) return null
-  const replay = async (): Promise<void> => {
-    await call(pathOf(['v1', 'topics', topic, 'replay']), { method: 'POST', body: {} })
+  const replay = async (): Promise<Outcome> => {
+    const consumers = waiting.map(({ origin }) => consumerOf(origin))
+    const outcome = await replayLetters(topic, consumers)
     setBegin(1)
-    settled.reload()
+    return outcome
   }
   return (
     <section aria-labelledby="dead-letters">
@@ -74,7 +83,7 @@ export function DeadLetters({
           </div>
         )}
       </header>
-      <LetterTable letters={waiting.slice(0, pageSize)} hasConsumers onSettled={settled.reload}>
+      <LetterTable letters={waiting.slice(0, pageSize)} hasConsumers>
         <caption class="hidden">Dead letters</caption>
       </LetterTable>
       {(begin > 1 || later !== undefined) && (
@@ -111,7 +120,8 @@ export function DeadLetters({
           <p>
             {plural(waiting.length, 'dead letter')}
             {(begin > 1 || unread) && ' or more'} will go back. Their consumers handle them again,
-            with all their attempts.
+            with all their attempts. A dead letter stays if its consumer is deleted, or if no
+            running worker wants it.
           </p>
         </Dialog>
       )}
@@ -120,9 +130,9 @@ export function DeadLetters({
 }
 
 /** True if the topic ends with a dead letter, or has the last one of a consumer. No index finds dead letters. */
-function useHasLetters(topic: string): boolean {
+function useHasLetters(topic: string, version: string | undefined): boolean {
   const path = pathOf(['v1', 'topics', topic, 'events'], { reverse: true, limit: 1 })
-  const newest = useAnswer<EventPage>(path).result?.events[0]
+  const newest = useAnswer<EventPage>(path, { version }).result?.events[0]
   const endsWithLetter = newest !== undefined && originOf(newest) !== undefined
   const { result } = useAnswer<CursorList>(newest && !endsWithLetter ? cursorsPath : undefined)
   return (

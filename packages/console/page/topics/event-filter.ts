@@ -1,5 +1,6 @@
 /** Which events the page shows, as the address of the page says. */
 import type { Selector } from '../parts/selector.js'
+import { typedPosition } from '../parts/typed-values.js'
 import { pathOf } from '../server/path.js'
 import { tagsOfText } from './tag-list.js'
 
@@ -45,10 +46,11 @@ export function filterOf(selector: Selector, query: Readonly<Record<string, stri
   }
 }
 
-/** In an address that somebody has typed, the plus sign of a time zone arrives as a space. The console shows a sequence as #42. */
+/** In an address that somebody has typed, the plus sign of a time zone arrives as a space. */
 function positionIn(text = ''): string | undefined {
-  if (/^#\d+$/.test(text)) return `seq:${text.slice(1)}`
-  return text.replace(/^(\d.*[T ]\d\d:?\d\d.*) (\d\d(?::?\d\d)?)$/, '$1+$2') || undefined
+  const withPlus = text.replace(/^(\d.*[T ]\d\d:?\d\d.*) (\d\d(?::?\d\d)?)$/, '$1+$2')
+  // An address means the same for everybody, whatever zone they have chosen.
+  return typedPosition(withPlus, 'UTC') || undefined
 }
 
 export function eventsPath(read: EventRead, limit: number): string {

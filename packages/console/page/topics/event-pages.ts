@@ -5,9 +5,9 @@ import { type Place, placeAfter, startAt } from '../server/places.js'
 import type { RequestOptions } from '../server/request.js'
 import { boundaryOf } from './boundary.js'
 import type { EventRead } from './event-filter.js'
-import { readTimeline } from './timeline.js'
+import { type Found, readTimeline, rowsOf } from './timeline.js'
 
-const pageSize = 100
+export const pageSize = 100
 
 /** About so many events stand above the marked one. */
 const contextSize = 3
@@ -16,7 +16,8 @@ const contextSize = 3
 export type Side = 'above' | 'below'
 
 export interface Page {
-  readonly events: readonly StoredEvent[]
+  /** In the order of the table. */
+  readonly found: readonly Found[]
   /** The boundaries to the neighbouring pages, if there are any. */
   readonly above: Place | undefined
   readonly below: Place | undefined
@@ -36,11 +37,12 @@ export async function readPage(
   const isForwards = (read.order === 'oldest') === (side === 'below')
   const start = boundary && startAt(boundary, isForwards)
   const order = isForwards ? 'oldest' : 'newest'
-  const { events, searched } = await readTimeline({ ...read, start, order }, limit, options)
+  const { found, hasMore } = await readTimeline({ ...read, start, order }, limit, options)
+  const searched = hasMore ? found.at(-1)!.event : undefined
   const end = searched && (isForwards ? placeAfter(searched) : searched)
   return side === 'below'
-    ? { events, above: boundary, below: end }
-    : { events: events.toReversed(), above: end, below: boundary }
+    ? { found, above: boundary, below: end }
+    : { found: found.toReversed(), above: end, below: boundary }
 }
 
 /** Reads the page around a position. It marks the closest event for a time, and otherwise the next one or the last. */
@@ -53,22 +55,25 @@ export async function readPageAt(
   const nearest = async (side: Side, limit: number): Promise<Page> => {
     let page = await readPage(read, side, place, options, limit)
     // The dead letters of other topics may fill a whole read.
-    while (page.events.length === 0 && page[side])
-      page = await readPage(read, side, page[side], options)
+    while (rowsOf(page.found).length === 0 && page[side]) {
+      const next = await readPage(read, side, page[side], options)
+      const pages = side === 'below' ? [page, next] : [next, page]
+      page = { ...next, found: pages.flatMap(({ found }) => found) }
+    }
     return page
   }
   const [upper, lower] = await Promise.all([
     nearest('above', contextSize),
     nearest('below', pageSize - contextSize),
   ])
-  const neighbours = [upper.events.at(-1), lower.events[0]]
+  const neighbours = [rowsOf(upper.found).at(-1), rowsOf(lower.found)[0]]
   const [earlier, later] = read.order === 'oldest' ? neighbours : neighbours.toReversed()
   const distanceOf = ({ time }: Place): number =>
     Math.abs(Date.parse(time) - Date.parse(place.time))
   const isEarlierCloser =
     kind === 'time' && earlier && later && distanceOf(earlier) < distanceOf(later)
   return {
-    events: [...upper.events, ...lower.events],
+    found: [...upper.found, ...lower.found],
     above: upper.above,
     below: lower.below,
     marked: isEarlierCloser ? earlier : (later ?? earlier),

@@ -34,6 +34,7 @@ export function JobRow({ job, letter, preview, columns, children }: JobRowProps)
     !letter && wasVisible && may('read', topic)
       ? pathOf(['v1', 'topics', topic, 'events'], { from: id, reverse: true, limit: comparedMax })
       : undefined,
+    { ignoresActions: true },
   )
   const events = result?.events ?? []
   const event = letter ?? (events[0]?.id === id ? events[0] : undefined)

@@ -1,7 +1,10 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
+import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { DeadLetterOrigin, StoredEvent } from '../server/answers.js'
+import { consumerOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
@@ -9,20 +12,21 @@ import { may } from '../server/rights.js'
 interface LetterActionsProps {
   readonly event: StoredEvent
   readonly origin: DeadLetterOrigin
-  readonly onSettled: () => void
 }
 
 const actions = ['Retry', 'Discard'] as const
 
 /** The cell that retries or discards one dead letter. */
-export function LetterActions({ event, origin, onSettled }: LetterActionsProps): JSX.Element {
+export function LetterActions({ event, origin }: LetterActionsProps): JSX.Element {
   const [asked, setAsked] = useState<(typeof actions)[number]>()
-  const settle = async (): Promise<void> => {
+  const name = `${origin.topic} #${origin.sequence}`
+  const settle = async (): Promise<Outcome> => {
     const body = { id: event.id, action: asked!.toLowerCase() }
     const path = pathOf(['v1', 'topics', event.topic, 'settle'])
     const { settled } = await call<{ settled: boolean }>(path, { method: 'POST', body })
-    if (!settled) throw new Error('This dead letter was already retried, discarded or removed.')
-    onSettled()
+    if (!settled) return shortfall(`${name} was already retried, discarded or removed.`)
+    if (asked === 'Discard') return done(`Discarded ${name}.`)
+    return outcomeForWorkers(`${name} went back.`, [consumerOf(origin)])
   }
   return (
     <td class="buttons">
@@ -40,7 +44,7 @@ export function LetterActions({ event, origin, onSettled }: LetterActionsProps):
         ))}
       {asked && (
         <Dialog
-          title={`${asked} ${origin.topic} #${origin.sequence}?`}
+          title={`${asked} ${name}?`}
           action={asked}
           isDangerous={asked === 'Discard'}
           onAction={settle}

@@ -9,18 +9,12 @@ interface LetterTableProps {
   readonly letters: readonly { event: StoredEvent; origin: DeadLetterOrigin }[]
   /** Names the consumer of each dead letter. */
   readonly hasConsumers?: boolean
-  readonly onSettled: () => void
   /** The caption. */
   readonly children: ComponentChildren
 }
 
 /** Dead letters under the names of their original events, with the buttons that settle them. */
-export function LetterTable({
-  letters,
-  hasConsumers,
-  onSettled,
-  children,
-}: LetterTableProps): JSX.Element {
+export function LetterTable({ letters, hasConsumers, children }: LetterTableProps): JSX.Element {
   const previews = previewsOf(letters.map(({ event }) => event))
   return (
     <table class="jobs">
@@ -47,11 +41,11 @@ export function LetterTable({
             <td class="minor">
               <Moment time={event.time} />
             </td>
-            <td class="name">
+            <td class="name error">
               {origin.error}
               {hasConsumers && <div class="quiet">in {origin.consumer}</div>}
             </td>
-            <LetterActions event={event} origin={origin} onSettled={onSettled} />
+            <LetterActions event={event} origin={origin} />
           </JobRow>
         ))}
       </tbody>

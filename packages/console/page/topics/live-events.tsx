@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { Empty, Problem } from '../parts/notice.js'
 import { plural } from '../parts/quantity.js'
 import type { StoredEvent } from '../server/answers.js'
@@ -13,38 +13,79 @@ const eventsMax = 200
 /** The table changes at most this often, however many events arrive. */
 const drawMs = 250
 
-/** New events as they arrive. While it is paused, the table stands still, and nothing is lost. */
-export function LiveEvents({ filter }: { filter: EventFilter }): JSX.Element {
-  const [events, setEvents] = useState<readonly StoredEvent[]>([])
+/** What has arrived since the view began. */
+interface Arrivals {
+  /** The newest first. */
+  readonly events: readonly StoredEvent[]
+  readonly count: number
+  /** How often a hidden tab has left events out, which the count lacks. */
+  readonly gaps: number
+}
+
+const nothing: Arrivals = { events: [], count: 0, gaps: 0 }
+
+interface LiveEventsProps {
+  /** It must not change. */
+  readonly filter: EventFilter
+  /** A trim or a deletion has removed the events before this id. */
+  readonly firstId?: bigint | undefined
+}
+
+/** New events as they arrive. While it is paused, the table stands still. */
+export function LiveEvents({ filter, firstId = 0n }: LiveEventsProps): JSX.Element {
+  const { arrivals, problem } = useArrivals(filter)
+  const [pausedAt, setPausedAt] = useState<Arrivals>()
+  const shown = pausedAt ?? arrivals
+  const events = useMemo(
+    () => shown.events.filter(({ id }) => BigInt(id) >= firstId),
+    [shown, firstId],
+  )
+  const countSince = ({ count, gaps }: Arrivals, more: string): string =>
+    `${arrivals.gaps > gaps ? more : ''}${plural(arrivals.count - count, 'new event')}`
+  return (
+    <>
+      <div class="toolbar">
+        <button
+          type="button"
+          aria-pressed={pausedAt !== undefined}
+          onClick={() => setPausedAt(pausedAt ? undefined : arrivals)}
+        >
+          Pause
+        </button>
+        <span role="status">
+          {pausedAt
+            ? `${countSince(pausedAt, 'More than ')} since the pause`
+            : 'Following new events'}
+        </span>
+      </div>
+      <Problem text={problem} />
+      {(arrivals.count > arrivals.events.length || arrivals.gaps > 0) && (
+        <p class="notice">
+          The live view keeps only the newest {arrivals.events.length} of{' '}
+          {countSince(nothing, 'more than ')}. To see the others, turn Live off.
+        </p>
+      )}
+      {events.length === 0 && <Empty>Waiting for the next event …</Empty>}
+      {events.length > 0 && (
+        <EventTable events={events} caption="New events" topic={filter.topic} />
+      )}
+    </>
+  )
+}
+
+function useArrivals(filter: EventFilter): { arrivals: Arrivals; problem: string | undefined } {
+  const [arrivals, setArrivals] = useState(nothing)
   const [problem, setProblem] = useState<string>()
-  const [isPaused, setIsPaused] = useState(false)
-  const [waiting, setWaiting] = useState(0)
-  const arrived = useRef<StoredEvent[]>([])
-  const count = useRef(0)
-  /** True if events are missing between the table and those that have arrived. */
-  const hasGap = useRef(false)
-  const paused = useRef(false)
-  const key = JSON.stringify(filter)
-  const draw = (): void => {
-    const fresh = arrived.current.splice(0).reverse()
-    if (hasGap.current) setEvents([])
-    hasGap.current = false
-    count.current = 0
-    setWaiting(0)
-    if (fresh.length > 0) setEvents((before) => [...fresh, ...before].slice(0, eventsMax))
-  }
   useEffect(() => {
     const ending = new AbortController()
-    setEvents([])
-    const timer = setInterval(() => {
-      if (paused.current) setWaiting(count.current)
-      else if (arrived.current.length > 0) draw()
-    }, drawMs)
+    let latest = nothing
+    const timer = setInterval(() => setArrivals(latest), drawMs)
     const onEvents = (some: readonly StoredEvent[], isAfterGap: boolean): void => {
-      if (isAfterGap) arrived.current = []
-      hasGap.current ||= isAfterGap
-      count.current += some.length
-      arrived.current = [...arrived.current, ...some].slice(-eventsMax)
+      latest = {
+        events: [...some.toReversed(), ...(isAfterGap ? [] : latest.events)].slice(0, eventsMax),
+        count: latest.count + some.length,
+        gaps: latest.gaps + Number(isAfterGap),
+      }
     }
     void follow(
       {
@@ -58,31 +99,7 @@ export function LiveEvents({ filter }: { filter: EventFilter }): JSX.Element {
     return () => {
       clearInterval(timer)
       ending.abort()
-      arrived.current = []
     }
-  }, [key])
-  const pause = (): void => {
-    paused.current = !isPaused
-    setIsPaused(!isPaused)
-    if (isPaused) draw()
-  }
-  return (
-    <>
-      <div class="toolbar">
-        <button type="button" aria-pressed={isPaused} onClick={pause}>
-          Pause
-        </button>
-        <span role="status">
-          {isPaused
-            ? `${hasGap.current ? 'More than ' : ''}${plural(waiting, 'new event')} since the pause`
-            : 'Following new events'}
-        </span>
-      </div>
-      <Problem text={problem} />
-      {events.length === 0 && <Empty>Waiting for the next event …</Empty>}
-      {events.length > 0 && (
-        <EventTable events={events} caption="New events" topic={filter.topic} />
-      )}
-    </>
-  )
+  }, [])
+  return { arrivals, problem }
 }

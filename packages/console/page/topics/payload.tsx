@@ -2,8 +2,8 @@ import type { JSX } from 'preact'
 import type { StoredEvent } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { CopyButton } from '../parts/copy-button.js'
+import { indented, indentedJsonText } from '../parts/json-text.js'
 import { linkToEvent } from './event-links.js'
-import { indented } from './json-text.js'
 import { Labels } from './labels.js'
 import { hexOf, previewOf } from './previews.js'
 
@@ -87,7 +87,7 @@ export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
           <>
             <dt>Metadata</dt>
             <dd>
-              <pre>{JSON.stringify(metadata, undefined, 2)}</pre>
+              <pre>{indentedJsonText(metadata)}</pre>
             </dd>
           </>
         )}

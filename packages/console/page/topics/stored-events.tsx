@@ -1,9 +1,18 @@
 import type { JSX } from 'preact'
+import { useMemo } from 'preact/hooks'
 import { Empty, Problem } from '../parts/notice.js'
+import type { Answer } from '../parts/use-answer.js'
 import type { EventFilter } from './event-filter.js'
-import type { Side } from './event-pages.js'
+import type { Page, Side } from './event-pages.js'
 import { EventTable } from './event-table.js'
-import type { Pages } from './use-pages.js'
+import { rowsOf } from './timeline.js'
+import { turnTo } from './use-page.js'
+
+interface StoredEventsProps {
+  readonly filter: EventFilter
+  readonly page: Answer<Page>
+  readonly onDetails: (areOpen: boolean) => void
+}
 
 const titles = {
   newest: { above: 'Newer', below: 'Older' },
@@ -11,18 +20,13 @@ const titles = {
 }
 
 /** One page of events, between the buttons that lead to its neighbours. */
-export function StoredEvents({
-  filter,
-  pages,
-}: {
-  filter: EventFilter
-  pages: Pages
-}): JSX.Element {
-  const { result, problem, isLoading, turn } = pages
+export function StoredEvents({ filter, page, onDetails }: StoredEventsProps): JSX.Element {
+  const { result, problem, isLoading } = page
+  const events = useMemo(() => rowsOf(result?.found ?? []), [result])
   const pager = (side: Side): JSX.Element | false =>
     result?.[side] !== undefined && (
       <p class={`pager ${side}`}>
-        <button type="button" onClick={() => turn(side)}>
+        <button type="button" onClick={() => turnTo(side, result[side]!)}>
           {titles[filter.order][side]}
         </button>
       </p>
@@ -36,13 +40,14 @@ export function StoredEvents({
         </p>
       )}
       {pager('above')}
-      {result?.events.length === 0 && <Empty>There are no such events.</Empty>}
-      {result !== undefined && result.events.length > 0 && (
+      {result !== undefined && events.length === 0 && <Empty>There are no such events.</Empty>}
+      {result !== undefined && events.length > 0 && (
         <EventTable
-          events={result.events}
+          events={events}
           caption="Events"
           topic={filter.topic}
           marked={result.marked?.id}
+          onDetails={onDetails}
         />
       )}
       {pager('below')}

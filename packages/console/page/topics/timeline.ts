@@ -10,10 +10,15 @@ import { mergePages } from './merge-pages.js'
 /** Each dead-letter topic costs a request. */
 const letterTopicsMax = 50
 
+export interface Found {
+  readonly event: StoredEvent
+  /** The read itself has its 'own' events. The dead-letter topics have their 'letters', and 'others' that the page leaves out. */
+  readonly kind: 'own' | 'letter' | 'other'
+}
+
 interface Timeline {
-  readonly events: readonly StoredEvent[]
-  /** The last event that was searched, if more may follow. */
-  readonly searched: StoredEvent | undefined
+  readonly found: readonly Found[]
+  readonly hasMore: boolean
 }
 
 /** Reads one page. */
@@ -36,10 +41,20 @@ export async function readTimeline(
   const { events, next } = mergePages(pages, order)
   const isChosen = (name: string | undefined): boolean =>
     topic === undefined ? name?.startsWith(prefix) === true : name === topic
-  return {
-    events: events.filter((one) => isChosen(one.topic) || isChosen(originOf(one)?.topic)),
-    searched: next === undefined ? undefined : events.at(-1),
+  const ownIds = new Set(pages[0]!.events.map(({ id }) => id))
+  const kindOf = (event: StoredEvent): Found['kind'] => {
+    if (ownIds.has(event.id)) return 'own'
+    return isChosen(event.topic) || isChosen(originOf(event)?.topic) ? 'letter' : 'other'
   }
+  return {
+    found: events.map((event) => ({ event, kind: kindOf(event) })),
+    hasMore: next !== undefined,
+  }
+}
+
+/** The events that the page shows. */
+export function rowsOf(found: readonly Found[]): StoredEvent[] {
+  return found.flatMap(({ event, kind }) => (kind === 'other' ? [] : event))
 }
 
 /** No index finds dead letters, but the cursors tell where they are. */

@@ -1,9 +1,11 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
+import { DeleteDialog } from '../removal/delete-dialog.js'
+import { RetentionDialog } from '../removal/retention-dialog.js'
+import { TrimDialog } from '../removal/trim-dialog.js'
 import { may } from '../server/rights.js'
-import type { TopicActionsProps } from './action-props.js'
 import { AppendDialog } from './append-dialog.js'
-import { DeleteDialog, RetentionDialog, TrimDialog } from './keep-dialogs.js'
 
 const actions = [
   { name: 'Append', right: 'append', Dialog: AppendDialog },
@@ -13,7 +15,7 @@ const actions = [
 ] as const
 
 /** What the user may do with a topic. */
-export function TopicActions(props: TopicActionsProps): JSX.Element {
+export function TopicActions(props: Omit<TopicDialogProps, 'onClose'>): JSX.Element {
   const [open, setOpen] = useState<string>()
   const allowed = actions.filter(({ right }) => may(right, props.topic))
   const Shown = allowed.find(({ name }) => name === open)?.Dialog

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { Empty, Problem } from '../parts/notice.js'
 import { Pager } from '../parts/pager.js'
 import { countText, plural, sizeText } from '../parts/quantity.js'
-import { linkTo, route } from '../parts/route.js'
+import { linkTo, numberIn, route } from '../parts/route.js'
 import { SearchField } from '../parts/search-field.js'
 import { SparkLine } from '../parts/spark-line.js'
 import { agoText, timeText, zone } from '../parts/time.js'
@@ -11,10 +11,12 @@ import type { Bucket, TopicDescription } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
 import { indexInterval } from '../server/index-interval.js'
+import { versionOf } from './topic-version.js'
 
 /** The names of so many topics are loaded and searched here; the server searches more by their beginning. */
 const namesMax = 10_000
 const pageSize = 50
+const refresh = { everyMs: 10_000 }
 
 /** Topics in which the server notes the state of Durable Streams. Only a search that begins so shows them. */
 const streamStates = '.stream/'
@@ -28,13 +30,14 @@ interface Names {
 export function TopicList({ notice }: { notice: JSX.Element }): JSX.Element {
   const { query } = route.use()
   const search = query['search'] ?? ''
-  const page = Number(query['page'] ?? 1)
-  const all = useAnswer<Names>(pathOf(['v1', 'topics'], { limit: namesMax }))
+  const page = numberIn(query['page']) ?? 1
+  const all = useAnswer<Names>(pathOf(['v1', 'topics'], { limit: namesMax }), refresh)
   const hasMore = all.result?.next !== undefined
   const found = useAnswer<Names>(
     hasMore && search !== ''
       ? pathOf(['v1', 'topics'], { prefix: search, limit: namesMax })
       : undefined,
+    refresh,
   )
   const names = found.result?.topics ?? all.result?.topics ?? []
   const wanted = search.toLowerCase()
@@ -101,6 +104,7 @@ function TopicRow({ topic }: { topic: string }): JSX.Element {
   const isReadable = may('read', topic)
   const { result } = useAnswer<TopicDescription>(
     isReadable ? pathOf(['v1', 'topics', topic]) : undefined,
+    refresh,
   )
   const last = result?.last
   return (
@@ -121,11 +125,12 @@ function TopicRow({ topic }: { topic: string }): JSX.Element {
 /** The events of a topic in equal parts of its time. The last bar has its latest event, and the first one all earlier ones. */
 function TopicActivity({
   topic,
-  description: { first, last },
+  description,
 }: {
   topic: string
   description: TopicDescription
 }): JSX.Element | null {
+  const { first, last } = description
   const spanMs = Math.abs(Date.parse(last.time) - Date.parse(first!.time))
   const indexMs = indexInterval.value
   // The server's work depends on the buckets, so it counts no more than the chart shows.
@@ -133,6 +138,7 @@ function TopicActivity({
   const widthMs = Math.min(wantedMs, Math.floor(bucketMsMax / indexMs) * indexMs)
   const { result } = useAnswer<{ buckets: Bucket[] }>(
     pathOf(['v1', 'topics', topic, 'histogram'], { interval: `${widthMs / 60_000}m` }),
+    { version: versionOf(description) },
   )
   if (result === undefined) return null
   const bars = Array.from({ length: barCount }, () => 0)

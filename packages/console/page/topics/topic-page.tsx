@@ -1,11 +1,12 @@
-import type { JSX } from 'preact'
+import type { ComponentType, JSX } from 'preact'
 import { Fact } from '../parts/fact.js'
 import { Empty, Problem } from '../parts/notice.js'
-import { countText, durationText, plural, sizeText } from '../parts/quantity.js'
+import { countText, sizeText } from '../parts/quantity.js'
 import { linkTo, route } from '../parts/route.js'
 import { timeText, zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
-import type { Retention, TopicDescription } from '../server/answers.js'
+import { retentionText } from '../removal/retention-dialog.js'
+import type { TopicDescription } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
 import { Activity } from './activity.js'
@@ -14,27 +15,31 @@ import { filterOf } from './event-filter.js'
 import { EventView } from './event-view.js'
 import { usePeriod } from './period.js'
 import { TopicActions } from './topic-actions.js'
+import { versionOf } from './topic-version.js'
 
-/** How often the numbers of the topic are read again. */
+/** How often the numbers of the topic are read again. The other parts of the page follow when these change. */
 const refreshMs = 5000
+const liveRefreshMs = 2000
 
-export function TopicPage({
-  topic,
-  cursors,
-}: {
-  topic: string
-  cursors: JSX.Element
-}): JSX.Element {
+interface TopicPageProps {
+  readonly topic: string
+  readonly Cursors: ComponentType<{ topic: string; version: string | undefined }>
+}
+
+export function TopicPage({ topic, Cursors }: TopicPageProps): JSX.Element {
   const { query } = route.use()
   zone.use()
   const isReadable = may('read', topic)
-  const { result, problem, code, reload } = useAnswer<TopicDescription>(
+  const { result, problem, code } = useAnswer<TopicDescription>(
     isReadable ? pathOf(['v1', 'topics', topic]) : undefined,
-    { everyMs: refreshMs },
+    { everyMs: query['live'] ? liveRefreshMs : refreshMs },
   )
   const filter = filterOf({ topic }, query)
   const period = usePeriod(filter)
   const [first, last] = [result?.first, result?.last]
+  const version = versionOf(result)
+  // A dialog begins with the topic's description, so it waits for that.
+  const isAnswered = !isReadable || (result ?? problem) !== undefined
   return (
     <main>
       <nav aria-label="Place">
@@ -42,7 +47,7 @@ export function TopicPage({
       </nav>
       <header class="title">
         <h1>{topic}</h1>
-        <TopicActions topic={topic} description={result} onChange={reload} />
+        {isAnswered && <TopicActions topic={topic} description={result} />}
       </header>
       {code === 'GOETHE_TOPIC_NOT_FOUND' ? (
         <Empty>
@@ -62,24 +67,19 @@ export function TopicPage({
           <Fact name="Keeps">{retentionText(result.retention)}</Fact>
         </dl>
       )}
-      {cursors}
-      {first && last && (
-        <>
-          {period.result && <Activity topic={topic} firstId={first.id} {...period.result} />}
-          <DeadLetters topic={topic} firstSequence={first.sequence} />
-          <EventView filter={filter} period={period} />
-        </>
+      <Cursors topic={topic} version={version} />
+      {first && period.result && (
+        <Activity filter={filter} topic={topic} version={version} {...period.result} />
+      )}
+      {first && <DeadLetters topic={topic} firstSequence={first.sequence} version={version} />}
+      {last && (
+        <EventView
+          filter={filter}
+          period={period}
+          version={version}
+          firstId={first ? BigInt(first.id) : BigInt(last.id) + 1n}
+        />
       )}
     </main>
   )
-}
-
-export function retentionText(retention: Retention | null): string {
-  const { ageMs, bytes, count } = retention ?? {}
-  const parts = [
-    ageMs === undefined ? [] : durationText(ageMs),
-    bytes === undefined ? [] : sizeText(bytes),
-    count === undefined ? [] : plural(count, 'event'),
-  ].flat()
-  return parts.length === 0 ? 'everything' : `at most ${parts.join(', ')}`
 }

@@ -1,19 +1,16 @@
-import { useEffect, useRef } from 'preact/hooks'
+import { barWidth, lengthMsOf } from '../parts/bar-width.js'
 import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Bucket, EventPage, EventPlace } from '../server/answers.js'
 import { indexInterval } from '../server/index-interval.js'
-import { pathOf } from '../server/path.js'
+import { type QueryParameters, pathOf } from '../server/path.js'
 import { beginOfTime } from '../server/places.js'
 import { type RequestOptions, ServerError, call } from '../server/request.js'
-import { barWidth, lengthMsOf } from './bar-width.js'
 import type { Period } from './event-filter.js'
 import { type Bar, countedBars, fineBars, fineWidthMs } from './fine-bars.js'
 
 export interface ChartRange extends Period {
   readonly topic: string
-  /** The id of the topic's first event, which changes with a trim. */
-  readonly firstId: string
 }
 
 interface Bars {
@@ -37,32 +34,28 @@ const countedEventsMax = 20_000
 const unusedId = 2n ** 62n
 
 /** Counts events over time: by the log's index, or more finely for a short span. */
-export function useBars({ firstId, ...range }: ChartRange): Chart {
+export function useBars(range: ChartRange, version: string | undefined): Chart {
   const chosenZone = zone.use()
   const timeZone = indexInterval.value > zonedIndexMsMax ? 'UTC' : chosenZone
-  const { result, problem, reload } = useAnswer<Bars>(JSON.stringify([range, timeZone]), {
+  const { result, problem } = useAnswer<Bars>(JSON.stringify([range, timeZone]), {
     load: (_key, options) => loadBars(range, timeZone, options),
+    version,
   })
-  const countedFrom = useRef(firstId)
-  useEffect(() => {
-    if (countedFrom.current !== firstId) reload()
-    countedFrom.current = firstId
-  }, [firstId])
   const isForcedToUtc = timeZone !== chosenZone && (result?.barMs ?? 0) > zonedIndexMsMax
   return { ...result, problem, isForcedToUtc }
 }
 
 async function loadBars(
-  { topic, since, until }: Omit<ChartRange, 'firstId'>,
+  { topic, since, until }: ChartRange,
   timeZone: string,
   options: RequestOptions,
 ): Promise<Bars> {
-  const ask = <Answer>(route: string, parameters: Parameters<typeof pathOf>[1]): Promise<Answer> =>
+  const ask = <Answer>(route: string, parameters: QueryParameters): Promise<Answer> =>
     call(pathOf(['v1', 'topics', topic, route], parameters), options)
-  const firstOf = async (more: Parameters<typeof pathOf>[1]): Promise<EventPlace | undefined> =>
+  const firstOf = async (more: QueryParameters): Promise<EventPlace | undefined> =>
     (await ask<EventPage>('events', { since: since ?? beginOfTime, until, limit: 1, ...more }))
       .events[0]
-  const histogram = async (parameters: Parameters<typeof pathOf>[1]): Promise<Bucket[]> =>
+  const histogram = async (parameters: QueryParameters): Promise<Bucket[]> =>
     (await ask<{ buckets: Bucket[] }>('histogram', parameters)).buckets
   // Only the server knows all forms of a time, so the events at both ends give the span.
   const [first, last] = await Promise.all([firstOf({}), firstOf({ reverse: true })])

@@ -1,9 +1,13 @@
 /** The topics that store runs, and the way to their runs. */
 import type { WorkflowRuns } from '@goethe/workflows'
+import { useEffect } from 'preact/hooks'
+import type { Outcome } from '../parts/outcome.js'
 import { linkTo, route } from '../parts/route.js'
+import { useAnswer } from '../parts/use-answer.js'
+import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import { type CursorList } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
-import { call } from '../server/request.js'
+import { type RequestOptions, ServerError, call, isTransient } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { token } from '../server/token.js'
 import { Store } from '../store.js'
@@ -17,15 +21,25 @@ const journalCursors = ['executor', 'keeper']
 /** The journals that the user may read. Undefined before the first search. */
 export const journals = new Store<readonly string[] | undefined>(undefined)
 
+/** Searches the journals again on each page. Without a `place`, nobody is logged in. */
+export function useJournals(place: string | undefined): readonly string[] | undefined {
+  useAnswer(place, { load: (_key, options) => findJournals(options), ignoresActions: true })
+  useEffect(() => {
+    if (place === undefined) journals.set(undefined)
+  }, [place])
+  return journals.use()
+}
+
 /** A failed request only hides journals. The page itself reports a server that is gone. */
-export async function findJournals(): Promise<void> {
-  const namesPath = pathOf(['v1', 'topics'], { prefix: defaultJournal, limit: 1 })
+async function findJournals(options: RequestOptions): Promise<void> {
+  const failures: unknown[] = []
+  const ask = <Result>(path: string): Promise<Result | undefined> =>
+    call<Result>(path, options).catch((error: unknown) => void failures.push(error))
   const [named, ...listed] = await Promise.all([
-    call<{ topics: string[] }>(namesPath).catch(() => undefined),
-    ...journalCursors.map((consumer) =>
-      call<CursorList>(pathOf(['v1', 'cursors'], { consumer })).catch(() => undefined),
-    ),
+    ask<{ topics: string[] }>(pathOf(['v1', 'topics'], { prefix: defaultJournal, limit: 1 })),
+    ...journalCursors.map((consumer) => ask<CursorList>(pathOf(['v1', 'cursors'], { consumer }))),
   ])
+  options.signal?.throwIfAborted()
   const cursors = listed.flatMap((one) => one?.cursors ?? [])
   const has = (topic: string, name: string): boolean =>
     cursors.some((cursor) => cursor.topic === topic && cursor.consumer === name)
@@ -34,6 +48,7 @@ export async function findJournals(): Promise<void> {
     if (journalCursors.every((name) => has(topic, name))) found.add(topic)
   }
   journals.set([...found].filter((topic) => may('read', topic)))
+  if (failures.some(isTransient)) throw failures.find(isTransient)
 }
 
 /** The journal that the address names, or else the first one. */
@@ -45,14 +60,22 @@ export function linkToRun(topic: string, id: string): string {
   return linkTo(['workflows', id], { topic })
 }
 
+/** The outcome of an action after which a worker must continue runs. */
+export function outcomeForRuns(text: string, topic: string): Promise<Outcome> {
+  return outcomeForWorkers(text, [{ topic, consumer: 'executor' }])
+}
+
 let connecting: Promise<ReturnType<typeof client.runsAt>> | undefined
+let scriptPath = 'console/workflows.js'
 
 export async function runsOf(topic: string): Promise<WorkflowRuns> {
-  connecting ??= import(new URL('console/workflows.js', document.baseURI).href).then(
+  connecting ??= import(new URL(scriptPath, document.baseURI).href).then(
     ({ runsAt }: typeof client) => runsAt(new URL('.', document.baseURI).href, fetchWithToken),
     () => {
       connecting = undefined
-      throw new Error('The server has not sent a part of the console; load the page again')
+      // A browser never repeats an import that has failed.
+      scriptPath = `console/workflows.js?retry=${Date.now()}`
+      throw new ServerError('The server has not sent a part of the console', 'GOETHE_UNAVAILABLE')
     },
   )
   return (await connecting)(topic)

@@ -3,16 +3,16 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { Problem } from '../parts/notice.js'
+import { type Outcome, shortfall } from '../parts/outcome.js'
 import { countText, plural } from '../parts/quantity.js'
 import { useAnswer } from '../parts/use-answer.js'
-import { runsOf } from './journals.js'
+import { outcomeForRuns, runsOf } from './journals.js'
 
 interface RetryAllProps {
   readonly topic: string
   readonly tag: string | undefined
   /** The failed runs that the page shows. */
   readonly runs: readonly RunStatus[]
-  readonly onChange: () => void
 }
 
 interface DialogProps {
@@ -36,17 +36,13 @@ interface FailedRuns {
 const namedOperationsMax = 10
 
 /** A button for each workflow among the runs. */
-export function RetryAll({ topic, tag, runs, onChange }: RetryAllProps): JSX.Element {
+export function RetryAll({ topic, tag, runs }: RetryAllProps): JSX.Element {
   const [asked, setAsked] = useState<string>()
   const workflows = new Set(
     runs.flatMap(({ workflow, parent, isUndone, isUndoing }) =>
       (parent && !isUndoing) || isUndone ? [] : (workflow ?? []),
     ),
   )
-  const close = (): void => {
-    setAsked(undefined)
-    onChange()
-  }
   return (
     <div class="actions">
       {[...workflows].map((workflow) => (
@@ -61,7 +57,12 @@ export function RetryAll({ topic, tag, runs, onChange }: RetryAllProps): JSX.Ele
         </button>
       ))}
       {asked !== undefined && (
-        <RetryAllDialog topic={topic} workflow={asked} tag={tag} onClose={close} />
+        <RetryAllDialog
+          topic={topic}
+          workflow={asked}
+          tag={tag}
+          onClose={() => setAsked(undefined)}
+        />
       )}
     </div>
   )
@@ -70,17 +71,27 @@ export function RetryAll({ topic, tag, runs, onChange }: RetryAllProps): JSX.Ele
 /** It lists the runs first, so that one which fails again is not retried twice. */
 function RetryAllDialog(props: DialogProps): JSX.Element {
   const { topic, workflow, onClose } = props
-  const [done, setDone] = useState(0)
+  const [progress, setProgress] = useState({ tried: 0, retried: 0 })
   const { result, problem } = useAnswer(workflow, {
     load: (_, { signal }) => failedRuns(props, signal),
+    ignoresActions: true,
   })
   const { ids = [], cleaned = 0, cleanUps = [], children = 0, undone = 0 } = result ?? {}
   const isOpen = useRef(true)
   useEffect(() => () => (isOpen.current = false), [])
-  async function retry(): Promise<void> {
+  async function retry(): Promise<Outcome> {
     const journal = await runsOf(topic)
-    for (let at = done; at < ids.length && isOpen.current; setDone(++at))
-      await journal.retry(ids[at]!).catch(unlessRefused)
+    let { tried, retried } = progress
+    while (tried < ids.length && isOpen.current) {
+      if (await journal.retry(ids[tried]!).catch(unlessRefused)) retried++
+      setProgress({ tried: ++tried, retried })
+    }
+    if (retried === ids.length) return outcomeForRuns(`Retried ${plural(retried, 'run')}.`, topic)
+    const reason =
+      tried < ids.length
+        ? 'The dialog was closed before the end.'
+        : 'The others must be forced on their own pages, or were retried or removed meanwhile.'
+    return shortfall(`Retried ${countText(retried)} of ${plural(ids.length, 'run')}. ${reason}`)
   }
   return (
     <Dialog
@@ -104,7 +115,7 @@ function RetryAllDialog(props: DialogProps): JSX.Element {
         </p>
       )}
       {undone > 0 && <p>This leaves out {plural(undone, 'undone run')}.</p>}
-      {done > 0 && <p role="status">{countText(done)} retried so far.</p>}
+      {progress.tried > 0 && <p role="status">{countText(progress.retried)} retried so far.</p>}
       <Problem text={problem} />
     </Dialog>
   )

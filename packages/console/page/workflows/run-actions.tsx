@@ -1,49 +1,28 @@
-import type { RunDescription, WorkflowRuns } from '@goethe/workflows'
+import type { RunDescription } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { may } from '../server/rights.js'
 import { Aftermath } from './failure.js'
-import { runsOf } from './journals.js'
+import { outcomeForRuns, runsOf } from './journals.js'
 
 interface RunActionsProps {
   readonly topic: string
   readonly run: RunDescription
-  readonly onChange: () => void
 }
 
-interface ActionDialogProps {
-  readonly id: string
-  /** Rejects with `refusal` if the change returns false. */
-  readonly change: (
-    call: (runs: WorkflowRuns) => Promise<boolean>,
-    refusal: string,
-  ) => Promise<void>
+interface ActionDialogProps extends RunActionsProps {
   readonly onClose: () => void
 }
 
-interface RetryDialogProps extends ActionDialogProps {
-  readonly topic: string
-  readonly run: RunDescription
-}
-
 /** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both. */
-export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Element {
+export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
   const [asked, setAsked] = useState<'Cancel' | 'Retry'>()
   const canRetry =
     run.state === 'failed' && run.workflow !== undefined && !run.isErased && !run.isUndone
   const action = run.endedAt === undefined ? 'Cancel' : canRetry ? 'Retry' : undefined
-  const props: ActionDialogProps = {
-    id: run.id,
-    async change(call, refusal) {
-      const isChanged = await call(await runsOf(topic))
-      onChange()
-      if (!isChanged) throw new Error(refusal)
-    },
-    onClose() {
-      setAsked(undefined)
-    },
-  }
+  const close = (): void => setAsked(undefined)
   if (action && !may('append', topic)) {
     return (
       <span class="quiet">
@@ -75,26 +54,28 @@ export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Eleme
           Cancel
         </button>
       )}
-      {asked === 'Cancel' && <CancelDialog {...props} />}
-      {asked === 'Retry' && <RetryDialog {...props} topic={topic} run={run} />}
+      {asked === 'Cancel' && <CancelDialog topic={topic} run={run} onClose={close} />}
+      {asked === 'Retry' && <RetryDialog topic={topic} run={run} onClose={close} />}
     </div>
   )
 }
 
-function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
+function CancelDialog({ topic, run: { id }, onClose }: ActionDialogProps): JSX.Element {
   const [force, setForce] = useState(false)
+  const cancel = async (): Promise<Outcome> => {
+    if (!(await (await runsOf(topic)).cancel(id, { force })))
+      return shortfall(
+        'The run has ended meanwhile. If it is an undo, it ends only without clean-up.',
+      )
+    return force ? done(`Ended ${id}.`) : outcomeForRuns(`Asked ${id} to end.`, topic)
+  }
   return (
     <Dialog
       title="Cancel the run?"
       action="Cancel the run"
       dismissal="Keep it"
       isDangerous
-      onAction={() =>
-        change(
-          (runs) => runs.cancel(id, { force }),
-          'The run has ended meanwhile. If it is an undo, it ends only without clean-up.',
-        )
-      }
+      onAction={cancel}
       onClose={onClose}
     >
       <p>
@@ -116,8 +97,8 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
   )
 }
 
-function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX.Element {
-  const { parent, error } = run
+function RetryDialog({ topic, run, onClose }: ActionDialogProps): JSX.Element {
+  const { id, parent, error } = run
   // A parent cannot skip the undo of its child, so its error names no operation.
   const mayForce =
     error?.name !== 'Stopped'
@@ -126,15 +107,12 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
         ? error['operation'] !== undefined
         : error.message.includes("with 'force'")
   const [force, setForce] = useState(false)
+  const retry = async (): Promise<Outcome> =>
+    (await (await runsOf(topic)).retry(id, { force }))
+      ? outcomeForRuns(`Retried ${id}.`, topic)
+      : shortfall('Somebody has retried the run meanwhile.')
   return (
-    <Dialog
-      title="Retry the run?"
-      action="Retry"
-      onAction={() =>
-        change((runs) => runs.retry(id, { force }), 'Somebody has retried the run meanwhile.')
-      }
-      onClose={onClose}
-    >
+    <Dialog title="Retry the run?" action="Retry" onAction={retry} onClose={onClose}>
       <p>
         A worker continues <b class="name">{id}</b> at the operation that failed. All other results
         stay.

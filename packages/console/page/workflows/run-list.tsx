@@ -1,6 +1,6 @@
-import { readableJson } from '@goethe/core/internal'
 import type { RunStatus } from '@goethe/workflows'
 import type { JSX } from 'preact'
+import { jsonText } from '../parts/json-text.js'
 import { Moment } from '../parts/moment.js'
 import { Empty, Problem } from '../parts/notice.js'
 import { changeQuery, linkTo, route } from '../parts/route.js'
@@ -25,14 +25,11 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
     linkTo(['workflows'], { ...query, after: undefined, ...changes })
   const counts = useCounts(topic, workflow)
   const standstill = useStandstill(topic)
-  const { result, problem, reload } = useAnswer(
-    JSON.stringify([topic, tab, workflow, tag, after]),
-    {
-      load: async () => (await runsOf(topic)).list({ state, owing, held, workflow, tag, after }),
-      // A search may load a thousand runs, so it does not repeat itself.
-      everyMs: workflow === undefined ? refreshMs : undefined,
-    },
-  )
+  const { result, problem } = useAnswer(JSON.stringify([topic, tab, workflow, tag, after]), {
+    load: async () => (await runsOf(topic)).list({ state, owing, held, workflow, tag, after }),
+    // A search may load a thousand runs, so it does not repeat itself.
+    everyMs: workflow === undefined ? refreshMs : undefined,
+  })
   return (
     <main>
       <header class="title">
@@ -47,15 +44,7 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
       />
       <Problem text={problem ?? counts.problem} />
       {state === 'failed' && result && may('append', topic) && (
-        <RetryAll
-          topic={topic}
-          tag={tag}
-          runs={result.runs}
-          onChange={() => {
-            reload()
-            counts.reload()
-          }}
-        />
+        <RetryAll topic={topic} tag={tag} runs={result.runs} />
       )}
       {result?.runs.length === 0 && (
         <Empty>
@@ -197,5 +186,5 @@ function summaryOf({
   if (heldBecause !== undefined) return heldBecause
   if (error !== undefined) return errorText(error)
   if (waits.length > 0) return waits.map((wait) => `${wait.name}: ${waitText(wait)}`).join('; ')
-  return readableJson(endedAt === undefined ? progress : result)?.slice(0, 300)
+  return jsonText(endedAt === undefined ? progress : result)?.slice(0, 300)
 }

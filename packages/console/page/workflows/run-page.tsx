@@ -1,7 +1,7 @@
-import { readableJson } from '@goethe/core/internal'
 import type { RunDescription } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { Fact } from '../parts/fact.js'
+import { indentedJsonText } from '../parts/json-text.js'
 import { Problem } from '../parts/notice.js'
 import { linkTo } from '../parts/route.js'
 import { timeText } from '../parts/time.js'
@@ -17,11 +17,7 @@ import { WorkerNotice, useStandstill } from './worker-notice.js'
 const refreshMs = 2000
 
 export function RunPage({ topic, id }: { topic: string; id: string }): JSX.Element {
-  const {
-    result: run,
-    problem,
-    reload,
-  } = useAnswer(id, {
+  const { result: run, problem } = useAnswer(id, {
     load: async () => (await runsOf(topic)).describe(id),
     everyMs: refreshMs,
   })
@@ -30,7 +26,7 @@ export function RunPage({ topic, id }: { topic: string; id: string }): JSX.Eleme
       <a href={linkTo(['workflows'], { topic })}>All runs</a>
       <header class="title">
         <h1>{id}</h1>
-        {run && <RunActions topic={topic} run={run} onChange={reload} />}
+        {run && <RunActions topic={topic} run={run} />}
       </header>
       <Problem text={problem} />
       {run && <RunDetails topic={topic} run={run} />}
@@ -96,7 +92,7 @@ function Value({ title, value }: { title: string; value: unknown }): JSX.Element
   return value === undefined ? null : (
     <section>
       <h2>{title}</h2>
-      <pre tabIndex={0}>{readableJson(value, 2)}</pre>
+      <pre tabIndex={0}>{indentedJsonText(value)}</pre>
     </section>
   )
 }

@@ -1,7 +1,7 @@
-import { readableJson } from '@goethe/core/internal'
 import type { RunDescription, TimelineEntry } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { indentedJsonText } from '../parts/json-text.js'
 import { OpeningRow } from '../parts/opening-row.js'
 import { timeText } from '../parts/time.js'
 import { linkToEvent } from '../topics/event-links.js'
@@ -179,7 +179,7 @@ function EntryDetails({ topic, entry }: { topic: string; entry: TimelineEntry })
             )}
           </pre>
         )}
-        {value !== undefined && <pre tabIndex={0}>{readableJson(value, 2)}</pre>}
+        {value !== undefined && <pre tabIndex={0}>{indentedJsonText(value)}</pre>}
       </dd>
     </>
   )

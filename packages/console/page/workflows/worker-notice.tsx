@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { ConsumerLink } from '../consumers/consumer-link.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { type ConsumerWork, workPath } from '../server/consumer-work.js'
-import { may } from '../server/rights.js'
+import { maySeeCursors } from '../server/rights.js'
 
 const refreshMs = 5000
 
@@ -12,7 +12,7 @@ export type Standstill = 'is paused' | 'has no running worker'
 /** It needs the right to see the journal's consumers. */
 export function useStandstill(topic: string): Standstill | undefined {
   const cursor = { topic, consumer: 'executor' }
-  const path = may('consume', topic) || may('admin', topic) ? workPath(cursor, 0) : undefined
+  const path = maySeeCursors(topic) ? workPath(cursor, 0) : undefined
   const { result } = useAnswer<ConsumerWork>(path, { everyMs: refreshMs })
   if (result?.paused) return 'is paused'
   return result?.instances === 0 ? 'has no running worker' : undefined

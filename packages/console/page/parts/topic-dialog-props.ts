@@ -1,11 +1,8 @@
 import type { TopicDescription } from '../server/answers.js'
 
-export interface TopicActionsProps {
+export interface TopicDialogProps {
   readonly topic: string
+  /** Undefined if the topic does not exist, or the user may not read it. */
   readonly description: TopicDescription | undefined
-  readonly onChange: () => void
-}
-
-export interface ActionDialogProps extends TopicActionsProps {
   readonly onClose: () => void
 }

@@ -1,0 +1,95 @@
+/** Finds which events a consumer would skip or get again after a move. */
+import { isTimePosition, positionOfText } from '@goethe/core/internal'
+import type { Cursor, EventReference, LogStatus, StoredEvent } from '../server/answers.js'
+import { type CursorName, isOverSeveral, loadCursor, mayInAll, readOf } from '../server/cursors.js'
+import { firstEvent } from '../server/first-event.js'
+import { idText } from '../server/ids.js'
+import { logNow } from '../server/log-time.js'
+import { type RequestOptions, call } from '../server/request.js'
+import { type UnfinishedJobs, loadUnfinishedJobs } from '../server/unfinished-jobs.js'
+
+export interface Move extends Target {
+  /** The unfinished events before the target. */
+  readonly skipped: { readonly count: number; readonly bound?: 'up to' | 'at least' }
+  /** The number of finished events from the target on; 'some' if they cannot be counted. */
+  readonly repeated: number | 'some'
+}
+
+/** It has an id, a sequence in the consumer's only topic, or both. */
+interface Target {
+  /** The position for the server. It is no time ago and not 'end', so the move skips no event that arrives after the preview. */
+  readonly to: string
+  readonly id?: bigint
+  readonly sequence?: number | undefined
+  readonly isEnd?: boolean
+  /** Only for a user who may read it. */
+  readonly event?: StoredEvent
+}
+
+/** Resolves with null if the consumer is gone. */
+export async function previewMove(
+  name: CursorName,
+  position: string,
+  options: RequestOptions,
+): Promise<Move | null> {
+  const target = await targetOf(name, position, options)
+  const cursor = await loadCursor(name, options)
+  if (cursor === null) return null
+  const unfinished = await loadUnfinishedJobs(cursor, options)
+  return {
+    ...target,
+    skipped: skippedBy(target, cursor, unfinished),
+    repeated: repeatedBy(target, cursor, unfinished),
+  }
+}
+
+async function targetOf(name: CursorName, text: string, options: RequestOptions): Promise<Target> {
+  // Before the read, so that an event which arrives meanwhile comes after the end.
+  const { lastId } = await call<LogStatus>('v1/status', options)
+  const end = { to: `after:${idText(lastId)}`, id: BigInt(lastId) + 1n, isEnd: true }
+  if (mayInAll('read', name)) {
+    const event = await firstEvent({ ...readOf(name), from: text }, options)
+    if (event === undefined) return end
+    const sequence = isOverSeveral(name) ? undefined : event.sequence
+    return { to: idText(event.id), id: BigInt(event.id), sequence, event }
+  }
+  const parsed = positionOfText(text, isTimePosition(text) ? await logNow(options) : 0n)
+  const value = 'value' in parsed ? parsed.value : 'end'
+  if (value === 'start') return { to: text, id: 0n }
+  if (typeof value === 'number') return { to: text, sequence: value }
+  const id = typeof value === 'object' && 'after' in value ? value.after + 1n : value
+  return typeof id === 'bigint' && id < end.id ? { to: idText(id), id } : end
+}
+
+function skippedBy(
+  target: Target,
+  cursor: Cursor,
+  { jobs, cutAfter }: UnfinishedJobs,
+): Move['skipped'] {
+  const count = jobs.filter((job) => isBefore(job, target)).length
+  const kept = jobs[count]
+  const isListed = cutAfter === undefined || (kept !== undefined && BigInt(kept.id) <= cutAfter)
+  if (isListed || !isBefore(cursor, target)) return { count }
+  // These numbers include the events that the consumer's query leaves out.
+  if (target.sequence !== undefined)
+    return { count: Math.min(target.sequence - 1 - cursor.sequence, cursor.lag), bound: 'up to' }
+  if (target.isEnd && !cursor.isLagPartial) return { count: cursor.lag, bound: 'up to' }
+  return { count, bound: 'at least' }
+}
+
+function repeatedBy(target: Target, cursor: Cursor, { handled }: UnfinishedJobs): Move['repeated'] {
+  const { sequence, isEnd } = target
+  if (isEnd) return 0
+  if (sequence !== undefined)
+    return handled.reduce(
+      (sum, { from, to }) => sum + Math.max(to - Math.max(from, sequence) + 1, 0),
+      0,
+    )
+  return (cursor.id !== '0' && !isBefore(cursor, target)) || cursor.acknowledgedAhead > 0
+    ? 'some'
+    : 0
+}
+
+function isBefore({ id, sequence }: EventReference, target: Target): boolean {
+  return target.id === undefined ? sequence < target.sequence! : BigInt(id) < target.id
+}

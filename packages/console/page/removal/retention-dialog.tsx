@@ -1,0 +1,104 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { ActionPreview, usePreview } from '../parts/action-preview.js'
+import { Dialog } from '../parts/dialog.js'
+import { Field } from '../parts/field.js'
+import { type Outcome, done } from '../parts/outcome.js'
+import { countText, durationInWords, exactSizeText, plural, sizeText } from '../parts/quantity.js'
+import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
+import { typedAge, typedCount, typedSize } from '../parts/typed-values.js'
+import type { Retention } from '../server/answers.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import { may } from '../server/rights.js'
+import { extentText } from './removal.js'
+import { type RetentionEffect, previewRetention } from './retention-preview.js'
+
+const limits = [
+  { name: 'ageMs', label: 'Age', hint: '30d', parse: typedAge, print: durationInWords },
+  { name: 'bytes', label: 'Size', hint: '10 GB', parse: typedSize, print: exactSizeText },
+  {
+    name: 'count',
+    label: 'Number of events',
+    hint: '1,000,000',
+    parse: typedCount,
+    print: countText,
+  },
+] as const
+
+/** Sets the limits of a topic, and says first how many events they remove. */
+export function RetentionDialog({ topic, description, onClose }: TopicDialogProps): JSX.Element {
+  const [texts, setTexts] = useState(() =>
+    limits.map(({ name, print }) => {
+      const value = description?.retention?.[name]
+      return value === undefined ? '' : print(value)
+    }),
+  )
+  const parsed = limits.map(({ parse }, at) => (texts[at]!.trim() ? parse(texts[at]!) : undefined))
+  const isEmpty = parsed.every((one) => one === undefined)
+  const isValid = parsed.every((one) => one === undefined || 'value' in one)
+  const retention: Retention = Object.fromEntries(
+    parsed.flatMap((one, at) => (one && 'value' in one ? [[limits[at]!.name, one.value]] : [])),
+  )
+  const preview = usePreview(isValid && !isEmpty ? retention : undefined, (wanted, options) =>
+    previewRetention(topic, wanted, options),
+  )
+  const apply = async (): Promise<Outcome> => {
+    const path = pathOf(['v1', 'topics', topic, 'retention'])
+    await call(path, isEmpty ? { method: 'DELETE' } : { method: 'PUT', body: retention })
+    const removal = isEmpty
+      ? ''
+      : ' The log removes the rest within about a minute, unless it is held.'
+    return done(`${topic} keeps ${retentionText(retention)} now.${removal}`)
+  }
+  return (
+    <Dialog
+      title={`Retention of ${topic}`}
+      action={isEmpty ? 'Keep everything' : 'Set'}
+      isDangerous={!isEmpty}
+      isReady={isEmpty || preview.isShown}
+      onAction={apply}
+      onClose={onClose}
+    >
+      <p>
+        The log removes the oldest events when one of these is exceeded. Empty means no limit. Age
+        and size also apply to the topic's dead letters. Holds and idempotency keys can keep events
+        for longer.
+        {!may('read', topic) && ' This replaces the present limits, which you may not read.'}
+      </p>
+      {limits.map(({ name, label, hint }, at) => (
+        <Field
+          key={name}
+          label={label}
+          hint={hint}
+          value={texts[at]!}
+          parsed={parsed[at]}
+          onChange={(text) => setTexts((before) => before.with(at, text))}
+        />
+      ))}
+      <ActionPreview preview={preview} textOf={effectText} />
+    </Dialog>
+  )
+}
+
+export function retentionText(retention: Retention | null): string {
+  const { ageMs, bytes, count } = retention ?? {}
+  const parts = [
+    ageMs === undefined ? [] : durationInWords(ageMs),
+    bytes === undefined ? [] : sizeText(bytes),
+    count === undefined ? [] : plural(count, 'event'),
+  ].flat()
+  return parts.length === 0 ? 'everything' : `at most ${parts.join(', ')}`
+}
+
+function effectText({ own, letters }: RetentionEffect): string {
+  const { hold } = own ?? {}
+  const sentences = [
+    own?.count ? `This removes ${extentText(own)}.` : 'This removes no event of the topic now.',
+    hold &&
+      `${hold.consumer} holds ${plural(hold.count, 'more event')}, until it has finished them.`,
+    letters?.count && `In ${letters.description.topic}, it removes ${extentText(letters)}.`,
+    (own?.count || letters?.count) && 'Removed events cannot come back.',
+  ]
+  return sentences.filter(Boolean).join(' ')
+}

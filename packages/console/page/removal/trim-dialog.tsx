@@ -1,0 +1,91 @@
+import { type ParsedText, trimPositionOfText } from '@goethe/core/internal'
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { ActionPreview, usePreview } from '../parts/action-preview.js'
+import { Dialog } from '../parts/dialog.js'
+import { Field } from '../parts/field.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
+import { plural } from '../parts/quantity.js'
+import { zone } from '../parts/time.js'
+import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
+import { typedPosition } from '../parts/typed-values.js'
+import { idText } from '../server/ids.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import { extentText } from './removal.js'
+import { type Trim, previewTrim } from './trim-preview.js'
+
+interface Trimmed {
+  readonly count: number
+  readonly heldBy?: string
+}
+
+const holdAdvice = 'To remove those too, release its events on its page.'
+
+/** Removes the first events of a topic, and says first how many. */
+export function TrimDialog({ topic, description, onClose }: TopicDialogProps): JSX.Element {
+  const [text, setText] = useState('')
+  const parsed = text.trim() === '' ? undefined : parseEnd(text, description?.last.sequence)
+  const position = parsed && 'value' in parsed ? parsed.value : undefined
+  const preview = usePreview(position, (before, options) => previewTrim(topic, before, options))
+  const { result, isShown } = preview
+  const trim = async (): Promise<Outcome> => {
+    const path = pathOf(['v1', 'topics', topic, 'trim'])
+    const body = { before: result ? endOf(result) : position }
+    return outcomeOf(await call<Trimmed>(path, { method: 'POST', body }), result ?? undefined)
+  }
+  return (
+    <Dialog
+      title={`Trim ${topic}`}
+      action="Remove"
+      isDangerous
+      isReady={isShown && result !== null && result?.count !== 0}
+      onAction={trim}
+      onClose={onClose}
+    >
+      <Field
+        label="Remove events before"
+        hint="2026-01-31, -30d, #42, end or an id"
+        value={text}
+        parsed={parsed}
+        onChange={setText}
+      />
+      <ActionPreview preview={preview} textOf={effectText} />
+    </Dialog>
+  )
+}
+
+function parseEnd(text: string, lastSequence = Infinity): ParsedText<string> {
+  const position = typedPosition(text, zone.value)
+  const parsed = trimPositionOfText(position, 0n)
+  if ('expected' in parsed) return parsed
+  return typeof parsed.value === 'number' && parsed.value > lastSequence + 1
+    ? { expected: `a sequence up to #${lastSequence + 1}, an age such as -30d, or end` }
+    : { value: position }
+}
+
+/** With an id, the trim removes no more than the preview has shown, also if events arrive or a hold ends meanwhile. */
+function endOf({ kept, description }: Trim): string {
+  return idText(kept?.id ?? BigInt(description.last.id) + 1n)
+}
+
+function effectText(trim: Trim | null): string {
+  if (trim === null) return 'The topic has no events.'
+  const { count, hold, keepsOlder } = trim
+  const sentences = [
+    `This removes ${extentText(trim)}.`,
+    keepsOlder && 'Older events that have arrived after a younger one stay.',
+    hold && `${hold.consumer} holds ${plural(hold.count, 'more event')}. ${holdAdvice}`,
+    count > 0 && 'Removed events cannot come back.',
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
+
+function outcomeOf({ count, heldBy }: Trimmed, preview: Trim | undefined): Outcome {
+  const removed = `Removed ${plural(count, 'event')}.`
+  const holder = heldBy ?? preview?.hold?.consumer
+  if (holder !== undefined) return shortfall(`${removed} ${holder} holds the rest. ${holdAdvice}`)
+  if (count >= (preview?.count ?? 1)) return done(removed)
+  const reason = preview ? 'The others were gone already.' : 'None is before this position.'
+  return shortfall(`${removed} ${reason}`)
+}

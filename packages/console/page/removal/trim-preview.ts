@@ -1,0 +1,37 @@
+/** Finds where a trim would stop. */
+import { isTimePosition, textOfTime, trimPositionOfText } from '@goethe/core/internal'
+import { firstEvent } from '../server/first-event.js'
+import { logNow } from '../server/log-time.js'
+import { inLogOrderAfter } from '../server/places.js'
+import { type RequestOptions, ignoring } from '../server/request.js'
+import { type Removal, describeTopic, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
+
+export interface Trim extends Removal {
+  /** True if events before the time stay, because they have arrived after a younger one. */
+  readonly keepsOlder: boolean
+}
+
+/** Resolves with null if there is no such topic. */
+export async function previewTrim(
+  topic: string,
+  before: string,
+  options: RequestOptions,
+): Promise<Trim | null> {
+  const [description, now] = await Promise.all([describeTopic(topic, options), logNow(options)])
+  if (description === undefined) return null
+  const parsed = trimPositionOfText(before, now)
+  if ('expected' in parsed) throw new Error(`The position must be ${parsed.expected}`)
+  const { value } = parsed
+  if (typeof value !== 'bigint' || !isTimePosition(before)) {
+    const given = typeof value === 'bigint' ? await sequenceOfId(topic, value, options) : value
+    const end = given === 'end' ? Infinity : given
+    return { ...(await removalOf(description, { end, now }, options)), keepsOlder: false }
+  }
+  const end = await sequenceOfTime(topic, value, options)
+  const removal = await removalOf(description, { end, now }, options)
+  if (removal.kept === undefined || removal.hold) return { ...removal, keepsOlder: false }
+  const older = { topic, until: textOfTime(value), from: inLogOrderAfter(removal.kept.id) }
+  // A server of the last release refuses this read, and has no such events.
+  const found = await firstEvent(older, options).catch(ignoring('GOETHE_INVALID_ARGUMENT'))
+  return { ...removal, keepsOlder: found !== undefined }
+}

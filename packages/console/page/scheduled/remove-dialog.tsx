@@ -1,0 +1,34 @@
+import type { JSX } from 'preact'
+import { Dialog } from '../parts/dialog.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import type { ScheduledEvent } from './scheduled-event.js'
+import type { ScheduledPage } from './scheduled-page.js'
+
+interface RemoveDialogProps {
+  readonly event: ScheduledEvent
+  readonly onClose: () => void
+}
+
+export function RemoveDialog({ event, onClose }: RemoveDialogProps): JSX.Element {
+  const { topic, key, recurrence } = event
+  const remove = async (): Promise<Outcome> => {
+    // A removal does not tell whether it has found its event.
+    const path = pathOf(['v1', 'scheduled'], { topic, key, consistency: 'linearizable' })
+    if ((await call<ScheduledPage>(path)).events.length === 0)
+      return shortfall(`${key} was appended or removed meanwhile.`)
+    // A path cannot have the keys `.` and `..`.
+    const entries = [{ topic, events: [], unschedule: [{ key }] }]
+    await call('v1/append-all', { method: 'POST', body: { entries } })
+    return done(`${key} was removed from the schedule.`)
+  }
+  return (
+    <Dialog title="Remove the scheduled event?" action="Remove" onAction={remove} onClose={onClose}>
+      <p>
+        The log will not append <b>{key}</b> to <b>{topic}</b>.
+        {recurrence && ' This ends all its occurrences.'}
+      </p>
+    </Dialog>
+  )
+}

@@ -1,0 +1,54 @@
+import type { JSX } from 'preact'
+import { CopyButton } from '../parts/copy-button.js'
+import { grpcListener, isInPostgres } from '../server/status.js'
+import { token } from '../server/token.js'
+import {
+  curlCommand,
+  goetheCommand,
+  isCommandTopic,
+  serverOptions,
+  typeScriptCode,
+} from './commands.js'
+import type { EventRead } from './event-filter.js'
+import { type Page, pageSize } from './event-pages.js'
+import { type LimitedRead, readsOf } from './page-reads.js'
+
+interface CopyMenuProps {
+  readonly read: EventRead | undefined
+  readonly page: Page | undefined
+}
+
+/** Offers the rows of the page as commands and as code. */
+export function CopyMenu({ read, page }: CopyMenuProps): JSX.Element {
+  const hasToken = token.use() !== undefined
+  const origin = new URL('.', document.baseURI).href.replace(/\/$/, '')
+  const reads = read && page ? copiedReads(read, page) : []
+  const copy = (label: string, textOf: (read: LimitedRead) => string): JSX.Element => (
+    <CopyButton label={label} text={reads.map(textOf).join('\n')} />
+  )
+  return (
+    <details class="menu">
+      <summary>Copy as</summary>
+      {reads.length > 0 && (
+        <div>
+          {copy('curl', (one) => curlCommand(one, origin, hasToken))}
+          {reads.every(isCommandTopic) && copy('goethe', (one) => goetheCommand(one, logOptions()))}
+          {copy('TypeScript', typeScriptCode)}
+        </div>
+      )}
+    </details>
+  )
+}
+
+/** A filter without events is still worth copying. */
+function copiedReads(read: EventRead, { found, above, below }: Page): LimitedRead[] {
+  const reads = readsOf(read, found)
+  return reads.length > 0 || (above ?? below) ? reads : [{ ...read, limit: pageSize }]
+}
+
+/** A command that names no log would read the default server, which may have another one. */
+function logOptions(): string {
+  const grpc = grpcListener.value
+  if (grpc !== undefined) return serverOptions(location.hostname, grpc)
+  return isInPostgres.value ? '--postgres "$GOETHE_POSTGRES"' : '--data "$GOETHE_DATA"'
+}

@@ -1,0 +1,49 @@
+import { changeQuery, route } from '../parts/route.js'
+import { type Answer, useAnswer } from '../parts/use-answer.js'
+import type { Place } from '../server/places.js'
+import type { RequestOptions } from '../server/request.js'
+import type { EventRead } from './event-filter.js'
+import { type Page, type Side, readPage, readPageAt } from './event-pages.js'
+
+interface Turn {
+  readonly side: Side
+  readonly boundary: Place
+}
+
+/** The page that the user has turned to, or else the one around the position `at`, or the first one. */
+export function usePage(
+  read: EventRead | undefined,
+  at: string | undefined,
+  version: string | undefined,
+): Answer<Page> {
+  const turn = turnOf(route.use().query['page'])
+  return useAnswer(read && JSON.stringify([read, at, turn]), {
+    load: (_key, options) => loadPage(read!, at, turn, options),
+    version,
+  })
+}
+
+/** Puts the page on one side of a boundary into the address. */
+export function turnTo(side: Side, { id, time }: Place): void {
+  changeQuery({ page: `${side}_${id}_${Date.parse(time)}` })
+}
+
+function turnOf(text = ''): Turn | undefined {
+  const [, side, id, ms] = /^(above|below)_(\d{1,20})_(\d{1,15})$/.exec(text) ?? []
+  if (id === undefined) return undefined
+  return { side: side as Side, boundary: { id, time: new Date(Number(ms)).toISOString() } }
+}
+
+async function loadPage(
+  read: EventRead,
+  at: string | undefined,
+  turn: Turn | undefined,
+  options: RequestOptions,
+): Promise<Page> {
+  if (at !== undefined && turn === undefined) return readPageAt(read, at, options)
+  const [page, around] = await Promise.all([
+    readPage(read, turn?.side ?? 'below', turn?.boundary, options),
+    at === undefined ? undefined : readPageAt(read, at, options),
+  ])
+  return { ...page, marked: around?.marked }
+}

@@ -1,0 +1,302 @@
+// Compares what the console announces and reports with what the log then does, on each kind of deployment.
+import { execFile } from 'node:child_process'
+import { promisify } from 'node:util'
+import { runInThisContext } from 'node:vm'
+import type { EventLogApi } from '@goethe/core'
+import { type Browser, type BrowserContext, chromium } from 'playwright-core'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { bundledMain } from '../../packages/cli/tests-support/goethe-process'
+import { chromiumOptions, hasChromium } from './chromium'
+import { type Deployment, deployments } from './console-deployments'
+import { waitMs } from './console-host'
+import { ConsoleUser } from './console-user'
+
+const dayMs = 86_400_000
+const numbers = (count: number): string[] => Array.from({ length: count }, (_, at) => `${at + 1}`)
+
+interface PrintedEvent {
+  readonly topic: string
+  readonly sequence: number
+  readonly events?: PrintedEvent[]
+}
+
+/** Runs commands in a shell, and returns the names of the events that they print. */
+async function eventsOfCommands(commands: string): Promise<string[]> {
+  const script = `set -e; goethe() { "$NODE" "$MAIN" "$@"; }\n${commands}`
+  const main = process.env['GOETHE_TEST_PRECOMPILED_MAIN'] ?? bundledMain
+  const env = { PATH: process.env['PATH'], NODE: process.execPath, MAIN: main }
+  const { stdout } = await promisify(execFile)('sh', ['-c', script], { env })
+  const lines = stdout
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as PrintedEvent)
+  return lines.flatMap((line) => line.events ?? line).map(nameOf)
+}
+
+/** The same for code. It prints the time and the text of each event, so the texts stand for them. */
+async function textsOfCode(code: string, log: EventLogApi): Promise<string[]> {
+  const texts: string[] = []
+  const run = runInThisContext(`async (log, console) => {\n${code}\n}`) as (
+    ...given: unknown[]
+  ) => unknown
+  await run(log, { log: (_time: Date, text: string) => texts.push(text) })
+  return texts
+}
+
+const nameOf = ({ topic, sequence }: PrintedEvent): string => `${topic} #${sequence}`
+
+describe.skipIf(!hasChromium)('the actions of the console', () => {
+  let browser: Browser
+
+  beforeAll(async () => {
+    browser = await chromium.launch(chromiumOptions)
+    return () => browser.close()
+  }, 200_000)
+
+  describe.each(deployments)('%s', (_name, start) => {
+    let deployment: Deployment
+    let log: EventLogApi
+    let context: BrowserContext
+    let user: ConsoleUser
+
+    beforeAll(async () => {
+      const parts: AsyncDisposable[] = []
+      deployment = await start((part) => (parts.unshift(part), part))
+      log = deployment.log
+      context = await browser.newContext({
+        baseURL: deployment.url,
+        timezoneId: 'Europe/Berlin',
+        permissions: ['clipboard-read', 'clipboard-write'],
+      })
+      context.setDefaultTimeout(waitMs)
+      // Only the first events of a log can have old ids.
+      for (const days of [40, 39, 38, 2, 1])
+        await log.append('aged', `${days} days`, { time: new Date(Date.now() - days * dayMs) })
+      return async () => {
+        await context.close()
+        for (const part of parts) await part[Symbol.asyncDispose]()
+      }
+    }, 200_000)
+    beforeEach(async () => {
+      user = new ConsoleUser(await context.newPage())
+      return () => user.leave()
+    })
+
+    async function open(place: string, action?: string): Promise<void> {
+      await deployment.catchUp?.()
+      await user.open(place)
+      if (action !== undefined) await user.button(action).first().click()
+    }
+
+    /** Lets a consumer give up the events of a topic until this sequence. */
+    async function fail(topic: string, consumer: string, last: number, deadLetter?: string) {
+      for await (const { event, nack } of log.consumer(topic, consumer, {
+        maxAttempts: 1,
+        deadLetter,
+      })) {
+        await nack({ error: 'No address' })
+        if (event.sequence === last) break
+      }
+    }
+
+    async function setRetention(topic: string, left: number): Promise<void> {
+      await user.confirm('Set')
+      await user.assertOutcome('success', /keeps at most/)
+      if (deployment.enforceRetention === undefined) return
+      await deployment.enforceRetention()
+      expect((await log.describe(topic)).count).toBe(left)
+    }
+
+    test('a retention refuses a number without a unit, and says what an age, a size and a count remove', async () => {
+      await open('topics/aged', 'Retention')
+      for (const [label, text] of [
+        ['Age', '30'],
+        ['Size', '10'],
+      ] as const) {
+        await user.dialog.getByLabel(label).fill(text)
+        await user.dialog
+          .getByText(`"${label}" is '${text}', but should be a number with a unit`)
+          .waitFor()
+        expect(await user.button('Set').isDisabled()).toBe(true)
+        await user.dialog.getByLabel(label).fill('')
+      }
+      // This event is old, but its age counts from its arrival.
+      await log.append('aged', 'late', { time: new Date(Date.now() - 50 * dayMs) })
+      await deployment.catchUp?.()
+      await user.assertPreview('Number of events', '1,000', /^This removes no event/)
+      await user.assertPreview('Age', '30d', /^This removes 3 events of 6, all before #4/)
+      await setRetention('aged', 3)
+      expect((await log.describe('aged')).retention).toEqual({ ageMs: 30 * dayMs, count: 1000 })
+
+      for (const size of [500, 10, 10, 10, 10]) await log.append('sized', 'x'.repeat(size))
+      await open('topics/sized', 'Retention')
+      await user.assertPreview('Size', '530 B', /^This removes no event/)
+      await user.assertPreview(
+        'Size',
+        '15 B',
+        /^This removes (up to )?3 events of 5, all before #4/,
+      )
+      await setRetention('sized', 2)
+    })
+
+    test('a retention counts holds, and the dead letters that it takes along', async () => {
+      for (const text of ['aa', 'bb', 'cc']) await log.append('bills', text)
+      await fail('bills', 'mailer', 3)
+      await log.cursor('bills', 'audit', { hold: true }).seek(2)
+      await open('topics/bills', 'Retention')
+      await user.assertPreview(
+        'Size',
+        '1 B',
+        /1 event of 3.* audit holds 1 more event.* In bills\/dead-letters, it removes (up to )?2 events of 3/,
+      )
+      await setRetention('bills', 2)
+    })
+
+    test('a trim says which events a hold keeps, and removes no more than it has announced', async () => {
+      await log.append(
+        'held',
+        numbers(10).map((payload) => ({ payload, type: `Type${payload}` })),
+      )
+      // The first event that this cursor needs is far behind its position.
+      await log.cursor('held', 'audit', { hold: true, match: { types: ['Type5'] } }).seek('start')
+      await open('topics/held', 'Trim')
+      await user.assertPreview(
+        'Remove events before',
+        'end',
+        /^This removes 4 events of 10, .* audit holds 6 more events/,
+      )
+      await user.confirm('Remove')
+      await user.assertOutcome('problem', /^Removed 4 events. audit holds the rest/)
+      await user.assertTexts('.events .preview').toEqual(['10', '9', '8', '7', '6', '5'])
+      await user.assertTexts('figcaption').toEqual([expect.stringMatching(/^6 events/)])
+      expect(await log.trim('held', { before: 'end' })).toMatchObject({ count: 0, heldBy: 'audit' })
+
+      await user.button('Trim').click()
+      await user.assertPreview(
+        'Remove events before',
+        '#7',
+        /^This removes no event. audit holds 2 more events/,
+      )
+      expect(await user.button('Remove').isDisabled()).toBe(true)
+      await log.setHold('held', 'audit', false)
+      await deployment.catchUp?.()
+      await user.assertPreview(
+        'Remove events before',
+        'end',
+        /^This removes 6 events of 6: all of them/,
+      )
+      await user.page.route('**/trim', async (route) => {
+        await log.append('held', 'after the preview')
+        await route.continue()
+      })
+      await user.confirm('Remove')
+      await user.assertOutcome('success', /^Removed 6 events.$/)
+      await user.assertTexts('.events .preview').toEqual(['after the preview'])
+    })
+
+    test('a move counts the events that the consumer never gets, or gets again', async () => {
+      await log.append('moved', numbers(10))
+      await log.cursor('moved', 'reader').seek(3)
+      await open('consumers/reader?of=moved', 'Move')
+      for (const text of ['now', '2099/04/20', '#1,000', 'end'])
+        await user.assertPreview('Continue at', text, /^This is the end.* It never gets 8 events.$/)
+      await user.assertPreview('Continue at', '#5', /It never gets 2 events.$/)
+      await user.assertPreview(
+        'Continue at',
+        'start',
+        /It skips no event. It gets 2 events again.$/,
+      )
+      await user.assertPreview('Continue at', 'end', /8 events/)
+      await user.confirm('Move')
+      await user.assertOutcome('success', /^Moved reader. It never gets 8 events.$/)
+      expect(await log.cursor('moved', 'reader').lag()).toBe(0)
+
+      // This consumer has a query and two topics, and has finished an event out of order.
+      await log.append(
+        'moved-too',
+        numbers(6).map((payload, at) => ({ payload, type: at % 2 ? 'Even' : 'Odd' })),
+      )
+      const options = { match: { types: ['Even'] } }
+      for await (const { event, ack, postpone } of log.consumer(
+        { prefix: 'moved' },
+        'picky',
+        options,
+      )) {
+        await (event.sequence === 2 ? postpone({ delayMs: dayMs }) : ack())
+        if (event.sequence === 4) break
+      }
+      await open('consumers/picky?of=*:moved', 'Move')
+      await user.assertPreview('Continue at', 'end', /It never gets 2 events.$/)
+    })
+
+    test('a retry says which dead letters have stayed, and that no worker is running', async () => {
+      await log.append('mails', numbers(2))
+      for (const consumer of ['gone', 'sender']) await fail('mails', consumer, 2, 'failed')
+      await log.cursor('mails', 'gone').delete()
+      await open('topics/failed', 'Retry all')
+      await user.confirm('Retry')
+      await user.assertOutcome(
+        'problem',
+        /^2 dead letters went back. 2 dead letters did not. .* no consumer 'gone'/,
+      )
+      await user.assertTexts('.jobs .error').toEqual(['No addressin gone', 'No addressin gone'])
+
+      await log.append('hooks', 'one')
+      for await (const { nack } of log.consumer('hooks', 'caller')) {
+        await nack({ error: 'The shop is down', delayMs: dayMs })
+        break
+      }
+      await open('consumers/caller?of=hooks&show=delayed')
+      await user.assertTexts('.jobs .error').toEqual(['The shop is down'])
+      await user.assertTexts('main .notice').toEqual(['Jobs wait, but no worker is running.'])
+      await user.button('Retry now').click()
+      await user.confirm('Retry now')
+      await user.assertOutcome(
+        'problem',
+        /^Ended the delay of 1 job. .* no worker is running for caller/,
+      )
+    })
+
+    test('the copied commands give the rows of the page, with their dead letters', async () => {
+      const tags = ["it's $HOME"]
+      const append = (topic: string, payload: string) => log.append(topic, { tags, payload })
+      await append('-dash', 'a')
+      await fail('-dash', 'first', 1, 'letters')
+      await append('other', 'not shown')
+      await fail('other', 'first', 1, 'letters')
+      await append('-dash', 'b')
+      await fail('-dash', 'first', 2, 'letters')
+      await open(`topics/-dash?from=-1h&tags=${encodeURIComponent(JSON.stringify(tags[0]))}`)
+      const letter = (text: string) => `Dead letter first: No address ${text}`
+      await user.assertTexts('.events .preview').toEqual([letter('b'), 'b', letter('a'), 'a'])
+      const [curl, goethe, code] = [
+        await user.copies('curl'),
+        await user.copies('goethe'),
+        await user.copies('TypeScript'),
+      ]
+      await append('-dash', 'after the copy')
+      const rows = ['-dash #2', '-dash #1', 'letters #3', 'letters #1']
+      expect(await Promise.all([curl, goethe].map(eventsOfCommands))).toEqual([rows, rows])
+      expect(await textsOfCode(code, log)).toEqual(['b', 'a', 'b', 'a'])
+    })
+
+    test('a topic, a consumer and a key may have the name of a step in a path', async () => {
+      await log.append('..', numbers(2))
+      await log.cursor('..', '.').seek('start')
+      await log.schedule('..', 'later', { key: '..', delayMs: dayMs })
+      await open('topics/..')
+      await user.assertTexts('.events .preview').toEqual(['2', '1'])
+      await user.assertTexts('figcaption').toEqual([expect.stringMatching(/^2 events/)])
+      expect(await eventsOfCommands(await user.copies('curl'))).toEqual(['.. #2', '.. #1'])
+      await user.page.getByRole('link', { name: '.', exact: true }).click()
+      await user.button('Move').click()
+      await user.assertPreview('Continue at', '#2', /It never gets 1 event.$/)
+      await user.confirm('Move')
+      await user.assertTexts('.consumer .preview').toEqual(['2'])
+      await open('scheduled?topic=..', 'Remove')
+      await user.confirm('Remove')
+      await user.assertOutcome('success', /^.. was removed/)
+      expect(await log.scheduled('..')).toEqual([])
+    })
+  })
+})

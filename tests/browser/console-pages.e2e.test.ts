@@ -1,0 +1,311 @@
+// Drives the console's address, fields, refreshes and layout in a real browser.
+import { EventLog } from '@goethe/core'
+import type { Caller } from '@goethe/server'
+import { MemoryLevel } from 'memory-level'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { hasChromium } from './chromium'
+import { type ConsoleHost, hostConsole } from './console-host'
+import { ConsoleUser } from './console-user'
+
+const range = (first: number, last: number): string[] =>
+  Array.from({ length: last - first + 1 }, (_, at) => String(first + at))
+
+const longName = 'x'.repeat(200)
+
+describe.skipIf(!hasChromium)('the pages of the console', () => {
+  let log: EventLog
+  let host: ConsoleHost
+  let caller: true | Caller
+  let user: ConsoleUser
+
+  beforeAll(async () => {
+    const store = new MemoryLevel()
+    {
+      await using earlier = await EventLog.open(store)
+      // Each event has the number of its hour since the beginning of 19 April 2026 in UTC.
+      for (let hour = 0; hour < 400; hour++) {
+        const event = { payload: String(hour), tags: hour % 10 === 0 ? ['region:eu'] : [] }
+        await earlier.append('hours', event, { time: new Date(Date.UTC(2026, 3, 19, hour)) })
+      }
+      await earlier.append('hooks', 'one')
+      for await (const { nack } of earlier.consumer('hooks', 'caller')) {
+        await nack({ error: 'The shop is down', delayMs: 86_400_000 })
+        break
+      }
+    }
+    await store.open()
+    log = await EventLog.open(store)
+    await log.append(longName, range(1, 30))
+    for await (const { event, nack } of log.consumer(longName, longName, {
+      maxAttempts: 1,
+      deadLetter: 'failed',
+    })) {
+      await nack({ error: `The address of customer ${event.sequence} does not exist` })
+      if (event.sequence === 30) break
+    }
+    host = await hostConsole(log, () => caller)
+    return host.close
+  })
+  beforeEach(async () => {
+    caller = true
+    user = new ConsoleUser(await host.context.newPage())
+    return () => user.leave()
+  })
+
+  const assertRows = () => user.assertTexts('.events .preview')
+  const field = (name: string) => user.page.locator(`[name=${name}]`)
+  const chooseZone = (zone: string) => user.page.getByLabel('Time zone').selectOption(zone)
+
+  /** A page that becomes visible asks at once for all that it would ask for regularly. */
+  const returnToTab = () =>
+    user.page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+
+  async function assertCounts(count: number): Promise<void> {
+    await user.assertTexts('.facts div:first-child dd').toEqual([String(count)])
+    await user
+      .assertTexts('figcaption')
+      .toEqual(count ? [expect.stringMatching(`^${count} events?,`)] : [])
+  }
+
+  test('the address keeps the page of each list', async () => {
+    await user.open('topics/hours?at=seq:101')
+    await assertRows().toEqual(range(3, 102).toReversed())
+    for (const first of [103, 203]) {
+      await user.button('Newer').click()
+      await assertRows().toEqual(range(first, first + 99).toReversed())
+    }
+    await user.page.reload()
+    await assertRows().toEqual(range(203, 302).toReversed())
+    await user.page.goBack()
+    await assertRows().toEqual(range(103, 202).toReversed())
+    for (const [place, button, first] of [
+      ['topics/failed', 'Next', 11],
+      [`consumers/${longName}?of=${longName}`, 'Older', 5],
+    ] as const) {
+      const assertFirstJob = () =>
+        user.assertTexts('.jobs tr:first-child td.name > a').toEqual([`${longName} #${first}`])
+      await user.open(place)
+      await user.button(button).click()
+      await assertFirstJob()
+      await user.page.reload()
+      await assertFirstJob()
+    }
+  })
+
+  test('the fields take and show times in the chosen zone, also after a drag on the chart', async () => {
+    await log.cursor('hours', 'report').seek('start')
+    await user.open('topics/hours?order=oldest')
+    await chooseZone('Europe/Berlin')
+    await field('from').fill('2026/04/20')
+    await field('to').fill('2026/4/20 3:00')
+    await field('at').fill('2026/04/20 01:00')
+    await user.button('Show').click()
+    await assertRows().toEqual(['22', '23', '24'])
+    await user.assertTexts('[aria-current] .preview').toEqual(['23'])
+    expect(await field('from').inputValue()).toBe('2026-04-20 00:00:00')
+
+    await user.button('All times').click()
+    await user.page.getByRole('img', { name: /^400 events/ }).waitFor()
+    const chart = (await user.page.locator('.chart .u-over').boundingBox())!
+    await user.page.mouse.move(chart.x + chart.width / 4, chart.y + 20)
+    await user.page.mouse.down()
+    await user.page.mouse.move(chart.x + chart.width / 3, chart.y + 20, { steps: 4 })
+    await user.page.mouse.up()
+    await user.button('All times').waitFor()
+    const from = new URLSearchParams(user.page.url().split('?')[1]).get('from')!
+    const inBerlin = new Date(from).toLocaleString('sv-SE', { timeZone: 'Europe/Berlin' })
+    await expect.poll(() => field('from').inputValue()).toBe(inBerlin)
+
+    await user.open('consumers/report?of=hours')
+    await user.button('Move').click()
+    await user.assertPreview(
+      'Continue at',
+      '2026/04/20',
+      /that of 2026-04-20 00:00:00. It never gets 22 events/,
+    )
+    await user.confirm('Cancel')
+    await chooseZone('UTC')
+  })
+
+  test('the chart says that it ignores the type and the tags', async () => {
+    await user.open('topics/hours?tags=region:eu')
+    await assertRows().toHaveLength(40)
+    await user
+      .assertTexts('figcaption')
+      .toEqual([expect.stringMatching(/^The chart ignores Type and Tags. .* 400 events/)])
+  })
+
+  test('rows, counts and the chart follow actions, live events and the changes of others', async () => {
+    await log.append('news', 'one')
+    await user.open('topics/news')
+    await user.button('Append').click()
+    await user.dialog.getByLabel('Payload').fill('two')
+    await user.confirm('Append')
+    await user.assertOutcome('success', /^Appended/)
+    await assertRows().toEqual(['two', 'one'])
+    await assertCounts(2)
+    await log.append('news', 'three')
+    await returnToTab()
+    await assertRows().toEqual(['three', 'two', 'one'])
+
+    await Promise.all([user.page.waitForRequest(/follow=true/), user.button('Live').click()])
+    await log.append('news', ['four', 'five'])
+    await assertRows().toEqual(['five', 'four'])
+    await assertCounts(5)
+    await log.trim('news', { before: 5 })
+    await returnToTab()
+    await assertRows().toEqual(['five'])
+    await assertCounts(1)
+
+    await log.deleteTopic('news')
+    await returnToTab()
+    await user.page.getByText('No event is stored under this name').waitFor()
+    await user.assertTexts('.facts, figure, .events').toEqual([])
+  })
+
+  test('an open row stays while new events arrive', async () => {
+    await log.append('busy', 'first')
+    await user.open('topics/busy')
+    await user.page.locator('.events button').click()
+    await user.button('Copy payload').waitFor()
+    await log.append('busy', range(1, 150))
+    await returnToTab()
+    await assertCounts(151)
+    await assertRows().toEqual(['first'])
+    await user.page.locator('.events [aria-expanded]').click()
+    await assertRows().toHaveLength(100)
+  })
+
+  test('the list of topics refreshes', async () => {
+    await log.append('list/a', 'one')
+    await user.open('topics?search=list/')
+    const assertCells = () => user.assertTexts('.topics tbody :is(th, td:nth-child(2))')
+    await assertCells().toEqual(['list/a', '1'])
+    await log.append('list/a', 'two')
+    await log.append('list/b', 'one')
+    await returnToTab()
+    await assertCells().toEqual(['list/a', '2', 'list/b', '1'])
+  })
+
+  test('an emptied topic has a live view, which says how many events it has dropped', async () => {
+    await log.append('emptied', 'gone')
+    await log.trim('emptied', { before: 'end' })
+    await user.open('topics/emptied')
+    await Promise.all([user.page.waitForRequest(/follow=true/), user.button('Live').click()])
+    await user.button('Pause').click()
+    await log.append('emptied', range(1, 300))
+    await user.page.getByText('300 new events since the pause').waitFor()
+    await user.button('Pause').click()
+    await assertRows().toEqual(range(101, 300).toReversed())
+    await user.page.getByText('keeps only the newest 200 of 300 new events').waitFor()
+  })
+
+  test('a delayed job says why a restart has dropped its error', async () => {
+    await user.open('consumers/caller?of=hooks')
+    await user
+      .assertTexts('.jobs .error')
+      .toEqual([expect.stringContaining('a restart or an erasure has dropped it')])
+  })
+
+  test('a page recovers if each of its requests fails once', async () => {
+    const failed = new Set<string>()
+    await user.page.route(/\/v1\/|workflows\.js/, (route) => {
+      const { pathname } = new URL(route.request().url())
+      const isFirst = !failed.has(pathname)
+      failed.add(pathname)
+      return isFirst ? route.abort() : route.continue()
+    })
+    await user.open('topics/hooks')
+    await assertRows().toEqual(['one'])
+    await assertCounts(1)
+    await user.assertTexts('.cursors th a:first-child').toEqual(['caller'])
+    await user.page.goto('#/workflows')
+    await user.page.getByText('There are no runs.').waitFor()
+    await user.assertTexts('[role=alert]').toEqual([])
+  })
+
+  test('a caller who may not read hears that a loss is unknown, and then what has happened', async () => {
+    await log.append('blind', range(1, 10))
+    await log.cursor('blind', 'reader').seek(3)
+    // The caller may not see this cursor.
+    await log.cursor(['blind', 'secret'], 'audit', { hold: true }).seek('start')
+    caller = { name: 'keeper', grants: [{ topics: 'blind', rights: ['admin', 'consume'] }] }
+    await user.open('consumers/reader?of=blind')
+    await user.button('Move').click()
+    await user.assertPreview('Continue at', 'now', /It never gets 8 events.$/)
+    await user.assertPreview('Continue at', '#5', /It never gets 2 events.$/)
+    await user.open('topics/blind')
+    await user.button('Retention').click()
+    await user.assertPreview(
+      'Age',
+      '1h',
+      /is unknown, and may be all of them. Missing permission 'read'/,
+    )
+    await user.confirm('Cancel')
+    await user.button('Trim').click()
+    await user.assertPreview('Remove events before', 'end', /is unknown/)
+    await user.confirm('Remove')
+    await user.assertOutcome('problem', /^Removed 0 events. audit holds the rest/)
+
+    caller = { name: 'keeper', grants: [{ topics: 'blind', rights: ['admin', 'read'] }] }
+    await user.open('topics/blind')
+    await user.button('Trim').click()
+    await user.assertPreview('Remove events before', 'end', /^This removes up to 10 events/)
+  })
+
+  test('a retention by size estimates a large loss', async () => {
+    await log.append('large', Array<string>(500).fill('x'.repeat(10_000)))
+    await user.open('topics/large?type=None')
+    await user.button('Retention').click()
+    await user.assertPreview('Size', '2 MB', /^This removes about 300 events of 500/)
+  })
+
+  test('a preview works on a server that tells no time, and reads no period in the order of the log', async () => {
+    const json = { code: 'GOETHE_INVALID_ARGUMENT', message: 'Unknown in release 0.13' }
+    await user.page.route(/now=true|%40log/, (route) => route.fulfill({ status: 400, json }))
+    await user.open('topics/hours?type=None')
+    await user.button('Trim').click()
+    await user.assertPreview(
+      'Remove events before',
+      '2026-04-20T00:00Z',
+      /^This removes 24 events of 400/,
+    )
+  })
+
+  test('a row with deeply nested JSON opens', async () => {
+    const payload = `${'['.repeat(50_000)}1${']'.repeat(50_000)}`
+    await log.append('deep', payload)
+    await user.open('topics/deep')
+    await user.page.locator('.events button').click()
+    expect((await user.page.locator('.details pre').textContent())!.replaceAll(/\s/g, '')).toBe(
+      payload,
+    )
+  })
+
+  test.for([1280, 360])('fields, dialogs and errors have room at %i pixels', async (width) => {
+    const overflowOf = (selector: string) =>
+      user.page.locator(selector).evaluate((one) => one.scrollWidth - one.clientWidth)
+    await user.page.setViewportSize({ width, height: 700 })
+    await user.open('topics/hours?tags=region:eu&type=OrderWasPlacedAgain')
+    for (const name of ['tags', 'type']) expect(await overflowOf(`[name=${name}]`)).toBe(0)
+    for (const [place, actions] of [
+      [`topics/${longName}`, ['Append', 'Retention', 'Trim', 'Delete']],
+      [
+        `consumers/${longName}?of=${longName}`,
+        ['Retry all', 'Discard all', 'Pause', 'Move', 'Retry'],
+      ],
+    ] as const) {
+      await user.open(place)
+      for (const action of actions) {
+        await user.button(action).first().click()
+        await user.dialog.waitFor()
+        expect([action, await overflowOf('dialog')]).toEqual([action, 0])
+        await user.confirm('Cancel')
+      }
+      expect([place, await overflowOf('html')]).toEqual([place, 0])
+    }
+    expect((await user.page.locator('.jobs .error').first().boundingBox())!.width).toBeGreaterThan(
+      200,
+    )
+  })
+})
