@@ -37,4 +37,5 @@ export interface StoreParts {
   readonly loop: BusyLoop
   readonly segmentBytes: number
   readonly reserveBytes: number
+  readonly isReadOnly: boolean
 }

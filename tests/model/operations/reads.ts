@@ -52,7 +52,7 @@ async function browsePeriod(world: World): Promise<void> {
   }
 }
 
-/** Reads pages of one topic, which fill and use the cache of outlines. Other callers change the topic between them. */
+/** Reads pages of one topic, which fill and use the cache of blocks. Other callers change the topic between them. */
 async function browse(world: World): Promise<void> {
   const { random, choose } = world
   const topics = choose.topic()

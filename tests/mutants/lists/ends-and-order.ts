@@ -85,9 +85,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a page ignores the sizes of its blocks',
     promise: 'Memory is bounded',
-    file: 'packages/core/src/level/read/indexed-commits.ts',
-    before: 'size = hits[at]!.length',
-    after: 'size = 0',
+    file: 'packages/core/src/level/read/page.ts',
+    before: '<= pageBytesMax || this.left === 0',
+    after: '<= Infinity || this.left === 0',
     tests: ['packages/store/src/large-after-small.int.test.ts'],
   },
   {

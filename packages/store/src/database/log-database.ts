@@ -4,7 +4,13 @@ import type { SegmentLevelOptions } from './segment-options.js'
 
 export interface LogDatabaseOptions extends Pick<
   SegmentLevelOptions,
-  'createIfMissing' | 'isLocked' | 'segmentBytes' | 'reserveBytes' | 'journalPrefix' | 'checkPath'
+  | 'createIfMissing'
+  | 'isLocked'
+  | 'isReadOnly'
+  | 'segmentBytes'
+  | 'reserveBytes'
+  | 'journalPrefix'
+  | 'checkPath'
 > {
   /** The prefix of the sublevel that has the log. Default: none, for a log at the root. */
   prefix?: string | undefined

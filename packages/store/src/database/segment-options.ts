@@ -27,6 +27,8 @@ export interface SegmentLevelOptions {
   journalPrefix?: string | undefined
   /** Key prefix of the log's blocks. The database indexes them. Default: those of a log at the root. */
   eventsPrefix?: string | undefined
+  /** True for the database of a read-only log. Until its first write, it leaves its event index as it is. */
+  isReadOnly?: boolean | undefined
   /** True if the caller has locked the directory, so that the database need not. */
   isLocked?: boolean | undefined
   /** True if the caller copies the store to a bucket, and so moves its upload position. Only `@goethe/bucket` sets this. */

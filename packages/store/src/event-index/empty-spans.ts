@@ -10,6 +10,9 @@ interface Span {
 /** Each search, and each write of an old block, looks at all of them. */
 const spansMax = 32
 
+/** Fewer postings of removed blocks in a row are not worth a note. */
+export const emptyPostingsMin = 64
+
 export class EmptySpans {
   /** They neither overlap nor touch. The last one is the newest. */
   #spans: readonly Span[] = []

@@ -1,4 +1,4 @@
-/** Builds the event index if the store has none, and merges its runs. */
+/** Builds the event index if the store has none or an outdated one, and merges its runs. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { Serial } from '@goethe/core/internal'
 import type { FileProblem } from '../damage.js'
@@ -19,6 +19,9 @@ const closingPostingsMax = 2 ** 18
 /** The build waits unless the disk has room for a few more runs. */
 const buildRoomBytes = 16 * 1024 * 1024
 
+/** A process may end without closing. So the build stores its progress after this time, and then ever more rarely. */
+const firstProgressMs = 250
+
 export class EventIndexUpkeep {
   readonly #readers = new Serial()
 
@@ -28,6 +31,12 @@ export class EventIndexUpkeep {
     private readonly tables: TableChecks,
     private readonly signal: AbortSignal,
   ) {}
+
+  /** True if the last process has left work undone, without which each search costs more. */
+  get isDue(): boolean {
+    const { builtTo, runs } = this.parts.events
+    return builtTo !== undefined || runsToPurge(runs) !== undefined
+  }
 
   /** Continues where the last process has stopped. */
   async build(): Promise<void> {
@@ -110,9 +119,14 @@ export class EventIndexUpkeep {
   /** Pauses for as long as each step took. The event index is then complete if it still has the generation `checked`. */
   async #buildToEnd(checked: number | undefined): Promise<void> {
     const { events, writer, splitKeys } = this.parts
-    for (const { signal } = this; ;) {
+    const { signal } = this
+    for (let [startMs, dueMs] = [performance.now(), firstProgressMs]; ;) {
       signal.throwIfAborted()
-      if (events.isFull) await this.checkpoints.make()
+      const tookMs = performance.now() - startMs
+      if (events.isFull || tookMs > dueMs) {
+        dueMs = Math.max(2 * tookMs, dueMs)
+        await this.checkpoints.make()
+      }
       await this.#expectRoom(buildRoomBytes)
       await splitKeys.mend()
       const begunMs = performance.now()

@@ -1,4 +1,4 @@
-/** Reads the blocks of events in the order of their keys, a step at a time. */
+/** Reads the commits and the blocks, and the entries between them, in the order of their keys, a step at a time. */
 import type { LevelView } from '../leveldb/level-view.js'
 import { successor } from '../keys.js'
 import type { ValuePlace } from '../format/pointer.js'

@@ -22,6 +22,7 @@ const tableCheckDelayMs = 100
 /** The pause between two slow checks of all tables. */
 const tablePassMs = 60 * 60 * 1000
 
+/** A process that only looks something up has ended by then, and a reason to discard the index may have passed. */
 const rebuildDelayMs = 1000
 
 const reserveCheckMs = 500
@@ -98,6 +99,10 @@ export class Upkeep {
     this.noteCompaction()
     this.#spaceJob.beginIn(unusedDelayMs)
     this.#tablesJob.beginIn(tablePassMs)
+    if (this.#keepsIndex && this.#index.isDue) {
+      this.#buildJob.beginIn(rebuildDelayMs)
+      this.#mergeJob.beginIn(rebuildDelayMs)
+    }
     if (this.#parts.reserveBytes > 0) this.#reserveJob.beginIn(reserveCheckMs)
   }
 
@@ -142,9 +147,14 @@ export class Upkeep {
     if (this.#seenGroup !== undefined) this.begin()
   }
 
-  /** Runs were added or discarded. A process that only reads leaves the event index as it is. */
+  /** Begins the build of the event index now, because reads need it. */
+  noteOutdatedEventIndex(): void {
+    if (this.#keepsIndex) this.#buildJob.begin()
+  }
+
+  /** Runs were added or discarded. */
   noteEventIndexChange(): void {
-    if (this.#seenGroup === undefined) return
+    if (!this.#keepsIndex) return
     this.#mergeJob.begin()
     // The reason, such as a full disk, may last.
     if (this.#parts.events.builtTo !== undefined) this.#buildJob.beginIn(rebuildDelayMs)
@@ -221,10 +231,11 @@ export class Upkeep {
     await this.#jobs.close()
     await Promise.allSettled(this.#calls)
     const { state } = this.checkpoints
-    if (state.isClean && provenLog(state) !== undefined) return
+    const { hasUnstoredBuild } = this.#parts.events
+    if (state.isClean && provenLog(state) !== undefined && !hasUnstoredBuild) return
     if (writer.failure !== undefined || segments.current === undefined) return
     await writer.sync()
-    if (this.#seenGroup !== undefined)
+    if (this.#seenGroup !== undefined || hasUnstoredBuild)
       await this.#index.mergeAtClosing().catch(warn('merge the event index'))
     // The segments have everything, so without a checkpoint the next opening only takes longer.
     await this.checkpoints
@@ -241,6 +252,15 @@ export class Upkeep {
       // A failed opening has an error of its own.
       if (this.#isStarted) this.#jobs.warn('check a compaction', error)
     }
+  }
+
+  /**
+   * A process that has only read maintains the event index too. But a read-only log promises to rebuild none, and a
+   * directory without segments has no place for it.
+   */
+  get #keepsIndex(): boolean {
+    if (this.#seenGroup !== undefined) return true
+    return this.#isStarted && !this.#parts.isReadOnly && this.#parts.segments.current !== undefined
   }
 
   /** Work that began late in a closing could change files after it, when another store may have them. */

@@ -66,7 +66,7 @@ function varintBytes(value: number): number {
 /**
  * Encodes a block; `sizeBytes` is the size of the header plus `payloadBytesInBlock` of each
  * payload. `attributes` are the bytes of `encodeAttributes`; undefined for events without. `ids` are
- * those of `encodeIds`, for a merged block.
+ * those of `encodeIds`, for a merged block. `checksumOf` must give the result of `checksumOfBlock`.
  */
 export function encodeBlock(
   firstId: bigint,
@@ -76,25 +76,36 @@ export function encodeBlock(
   attributes?: Uint8Array,
   ids?: Uint8Array,
   memory?: { take(length: number): Uint8Array },
+  checksumOf: (bytes: Uint8Array) => number = checksumOfBlock,
 ): Uint8Array {
   const idBytes = ids === undefined ? 0 : payloadBytesInBlock(ids.length)
   const attributeBytes = attributes === undefined ? 0 : payloadBytesInBlock(attributes.length)
   const length = sizeBytes + idBytes + attributeBytes
   const bytes = memory?.take(length) ?? new Uint8Array(length)
+  putBlockHeader(bytes, firstId, firstSequence, payloads.length)
+  let at = blockHeaderBytes
+  if (ids !== undefined) at = putField(bytes, at, idsTag, ids)
+  if (attributes !== undefined) at = putField(bytes, at, attributesTag, attributes)
+  for (const payload of payloads) at = putField(bytes, at, payloadTag, payload)
+  putUint32LittleEndian(bytes, checksumAt, checksumOf(bytes))
+  return bytes
+}
+
+/** Writes all of a header but the value of its checksum. */
+export function putBlockHeader(
+  bytes: Uint8Array,
+  firstId: bigint,
+  firstSequence: number,
+  count: number,
+): void {
   bytes[0] = firstIdTag
   putUint64LittleEndian(bytes, firstIdAt, firstId)
   bytes[firstSequenceAt - 1] = firstSequenceTag
   putUint32LittleEndian(bytes, firstSequenceAt, firstSequence)
   putUint32LittleEndian(bytes, firstSequenceAt + 4, firstSequence / 2 ** 32)
   bytes[countAt - 1] = countTag
-  putUint32LittleEndian(bytes, countAt, payloads.length)
+  putUint32LittleEndian(bytes, countAt, count)
   bytes[checksumFieldAt] = checksumTag
-  let at = blockHeaderBytes
-  if (ids !== undefined) at = putField(bytes, at, idsTag, ids)
-  if (attributes !== undefined) at = putField(bytes, at, attributesTag, attributes)
-  for (const payload of payloads) at = putField(bytes, at, payloadTag, payload)
-  putUint32LittleEndian(bytes, checksumAt, checksumOfBlock(bytes))
-  return bytes
 }
 
 /** Writes a field of bytes, and returns the offset after it. */

@@ -9,7 +9,7 @@ import { isDamage } from '../times/section-reads.js'
 
 type Fetched = LogEvent | GoetheError | undefined
 
-/** Resolves with the rest of the block that has a topic's first event from an id on. */
+/** Resolves with a range that begins with a topic's first event from an id on. */
 export type BlockReader = (topic: string, id: bigint) => Promise<BlockRange | undefined>
 
 /** An event, and the index of its entry. */

@@ -26,7 +26,7 @@ function catalog(names: string[]) {
     /** Begins a listing, and returns the function that finishes it. */
     begin() {
       const index = scans.length
-      const listing = prefixes.topicsOf(store as unknown as Store, 'cart-')
+      const listing = prefixes.known('cart-') ?? prefixes.find(store as unknown as Store, 'cart-')
       return () => {
         scans[index]?.()
         return listing

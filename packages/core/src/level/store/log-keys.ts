@@ -7,6 +7,10 @@ const metaPrefix = '!meta!'
 export const logIdKey = '!meta!log'
 export const formatKey = '!meta!format'
 export const eventKeysPrefix = '!events!'
+
+/** The keys of commits sort before those of blocks. */
+export const commitKeysPrefix = '!commits!'
+
 /** Each key of `isPackKey` begins with one of these. */
 export const packPrefixes: readonly string[] = ['!meta!pack', '!meta!repack']
 

@@ -1,0 +1,132 @@
+/**
+ * Fills a page of the whole log, or of many topics. The event index leads to the `commits` entries, and those name the
+ * topics of the next blocks. The entries and the index must agree on each block, so a missing one of either kind makes
+ * the page fail.
+ */
+import type { CommitNames } from '../format/commit-names.js'
+import { guessCommit } from '../legacy/guessed-commits.js'
+import { type TopicFilter, matches } from '../state/recent.js'
+import type { EventIndex, IndexedBlock, IndexedValue } from '../store/event-index.js'
+import { readBlock, readCommit } from '../store/indexed-reads.js'
+import type { Store } from '../store/store.js'
+import { pageTopicsMax, shortReadBlocksMax, smallBlockBytes } from '../tuning.js'
+import type { Page } from './page.js'
+
+/** To read an entry costs about as much as to pass so many of its names. */
+const namesPerEntry = 4
+
+export class CommitWalk {
+  readonly #store: Store
+  readonly #index: EventIndex
+  readonly #page: Page
+  readonly #filter: TopicFilter
+  /** The entries that it has read, and the blocks of other topics that it has passed, in units of the latter. */
+  #cost = 0
+
+  constructor(store: Store, page: Page, filter: TopicFilter) {
+    this.#store = store
+    this.#index = store.eventIndex!
+    this.#page = page
+    this.#filter = filter
+  }
+
+  /** Adds the events from an id on. `lastId` is that of the log. */
+  addFrom(id: bigint, lastId: bigint): boolean {
+    const page = this.#page
+    for (let from = id; page.left > 0 && from <= lastId && !page.endsBefore(from);) {
+      const names = this.#commitAt(from, lastId)
+      if (!names) return names === null
+      if (!this.#add(names, from, names.id + 1n)) return false
+      from = names.id + 1n
+    }
+    return true
+  }
+
+  /** Adds the events up to an id, in reverse. */
+  addUpTo(id: bigint, lastId: bigint): boolean {
+    const [page, index] = [this.#page, this.#index]
+    let from = id < lastId ? id : lastId
+    for (let names = this.#commitAt(from, lastId); names !== undefined;) {
+      const block = index.blockAt(undefined, names ? names.lastIdAt(0) - 1n : from, true)
+      const commit = index.hasCommits ? index.commitAt(names ? names.id - 1n : from, true) : block
+      if (block === undefined || commit === undefined) return false
+      const end = commit?.lastId ?? 0n
+      if (block !== null && block.lastId > end) return false
+      if (names !== null && end < from && !this.#add(names, from, end)) return false
+      if (end < from) from = end
+      if (commit === null || page.left === 0 || page.endsBefore(from)) return true
+      names = this.#read(commit, block)
+    }
+    return false
+  }
+
+  /** The first entry with a key from this id on; null if there is none. */
+  #commitAt(id: bigint, lastId: bigint): CommitNames | null | undefined {
+    const index = this.#index
+    const block = index.blockAt(undefined, id, false)
+    const commit = index.hasCommits ? index.commitAt(id, false) : block
+    if (block === undefined || commit === undefined) return undefined
+    if (commit === null) return block === null ? null : undefined
+    const names = this.#read(commit, block)
+    // The index learns of a write before the log does.
+    if (names === undefined || names.id > lastId) return undefined
+    const at = names.indexOf(id)
+    // A trim may have taken the last blocks of the entry.
+    if (at === names.count) return block === null || block.lastId > names.id ? names : undefined
+    return names.lastIdAt(at) === block?.lastId ? names : undefined
+  }
+
+  #read(commit: IndexedValue, block: IndexedBlock | null): CommitNames | undefined {
+    const store = this.#store
+    return this.#index.hasCommits ? readCommit(store, commit) : guessCommit(store, block!)
+  }
+
+  /** Adds the events of an entry from an id on. They end before the id `end`. */
+  #add(names: CommitNames, id: bigint, end: bigint): boolean {
+    const page = this.#page
+    const { reverse } = page.read
+    if (!this.#spend(namesPerEntry)) return false
+    if (names.hasMerged) return this.#addMerged(names, id, end)
+    const first = reverse ? Math.min(names.indexOf(id), names.count - 1) : names.indexOf(id)
+    for (let at = first, from = id; at >= 0 && at < names.count; at += reverse ? -1 : 1) {
+      if (page.left === 0 || page.endsBefore(from)) break
+      const lastId = names.lastIdAt(at)
+      const behind = !reverse ? lastId + 1n : at > 0 ? names.lastIdAt(at - 1) : end
+      const topic = names.topicAt(at)
+      if (!matches(this.#filter, topic)) {
+        if (!this.#spend(1)) return false
+      } else if (!this.#addBlock(topic, lastId, from, behind)) return false
+      from = behind
+    }
+    return true
+  }
+
+  #addBlock(topic: string, lastId: bigint, from: bigint, end: bigint): boolean {
+    const page = this.#page
+    const found = this.#index.blockAt(undefined, lastId, false)
+    if (found?.lastId !== lastId || found.isMerged) return false
+    if (found.count === 1 || (found.count === 0 && found.length <= smallBlockBytes)) {
+      if (page.left > shortReadBlocksMax) return false
+      const block = readBlock(this.#store, topic, found)
+      if (block === undefined) return false
+      const isWithin = !page.endsBefore(lastId) && (!page.read.reverse || lastId <= from)
+      if (block.count === 1) return !isWithin || page.addLone(block)
+    }
+    return page.addTopics([topic], from, end)
+  }
+
+  #addMerged(names: CommitNames, id: bigint, end: bigint): boolean {
+    const topics = new Set<string>()
+    for (let at = this.#page.read.reverse ? 0 : names.indexOf(id); at < names.count; at++) {
+      const topic = names.topicAt(at)
+      if (matches(this.#filter, topic)) topics.add(topic)
+    }
+    if (topics.size > pageTopicsMax || !this.#spend(names.count - topics.size)) return false
+    return this.#page.addTopics([...topics], id, end)
+  }
+
+  /** Returns false once an iterator is faster. */
+  #spend(cost: number): boolean {
+    return (this.#cost += cost) <= namesPerEntry * (shortReadBlocksMax + 1)
+  }
+}

@@ -1,0 +1,169 @@
+/**
+ * Collects the events of one page, in the order of the read. It gives up if the page gets so long that a scan is faster.
+ * After a method has returned false, the page is of no use.
+ */
+import { Block } from '../../contract/format/block.js'
+import { BlockRange } from '../../contract/format/block-range.js'
+import { loneBlockBytes } from '../state/topic-state.js'
+import { pageBytesMax, shortReadBlocksMax, smallStepBytes } from '../tuning.js'
+import type { DirectRead } from './direct-scan.js'
+import type { TopicWalk } from './topic-walk.js'
+
+/** Returns undefined unless the state of the topic is at hand. */
+type OpenWalk = (topic: string) => TopicWalk | undefined
+
+/** A topic of a page. */
+interface Lane {
+  readonly walk: TopicWalk
+  /** The sequence of its next event, and the number of its events up to the end of the read. */
+  next: number
+  left: number
+  /** The id of that event, once a merge has asked for it. */
+  id: bigint | undefined
+  /** The block of its last range. */
+  block: Block | undefined
+}
+
+export class Page {
+  readonly ranges: BlockRange[] = []
+  readonly read: DirectRead
+  /** The events that it may still take. */
+  left: number
+  readonly #openWalk: OpenWalk
+  #bytes = 0
+  #reads = 0
+  #readsMax = shortReadBlocksMax
+
+  constructor(read: DirectRead, openWalk: OpenWalk) {
+    this.read = read
+    this.left = read.limit ?? Infinity
+    this.#openWalk = openWalk
+  }
+
+  /** True if the read ends before this id. */
+  endsBefore(id: bigint): boolean {
+    const { to, reverse } = this.read
+    return to !== undefined && (reverse ? id <= to : id >= to)
+  }
+
+  /** Takes a block of one event. It needs no state of its topic, because a trim deletes it. */
+  addLone(block: Block): boolean {
+    this.ranges.push(new BlockRange(block, 0, 1))
+    this.left--
+    return (this.#bytes += block.bytes.length) <= pageBytesMax || this.left === 0
+  }
+
+  /**
+   * Merges topics from an id on, or reads one from a sequence on. It stops before the id `end`, and reads a block only
+   * when that has the next event.
+   */
+  addTopics(topics: readonly string[], from: bigint | number, end: bigint | undefined): boolean {
+    const { reverse } = this.read
+    const to = end === undefined || this.endsBefore(end) ? this.read.to : end
+    // A scan of several topics costs more for each block than one of a single topic.
+    this.#readsMax = shortReadBlocksMax * Math.min(topics.length, 4)
+    const lanes: Lane[] = []
+    for (const topic of topics) {
+      const walk = this.#openWalk(topic)
+      const lane = walk && laneOf(walk, from, to, reverse)
+      if (lane === undefined) return false
+      if (lane.left > 0) lanes.push(lane)
+    }
+    while (this.left > 0 && lanes.length > 0) {
+      if (lanes.length > 1 && !(bringForward(lanes, 0, reverse) && bringForward(lanes, 1, reverse)))
+        return false
+      if (!this.#take(lanes[0]!, lanes.length, lanes[1]?.id)) return false
+      if (lanes[0]!.left === 0) lanes.shift()
+    }
+    return true
+  }
+
+  /** Takes the next events of a lane that share a block, up to another topic's event with the id `end`. */
+  #take(lane: Lane, lanes: number, end: bigint | undefined): boolean {
+    const { reverse, match, limit = Infinity } = this.read
+    const { walk, next } = lane
+    const needed = Math.min(Math.ceil(this.left / lanes), lane.left)
+    if (needed > 1 && needed * loneBlockBytes(walk.state) > pageBytesMax) return false
+    const countMax = Math.min(match === undefined ? this.left : Infinity, lane.left)
+    let { block } = lane
+    if (block === undefined || next < block.firstSequence || next > block.lastSequence) {
+      const found = walk.blockWith(next, needed, reverse)
+      if (found === undefined) return false
+      block = lane.block = forReader(found, countMax)
+      this.#bytes += block.bytes.length
+    }
+    const index = next - block.firstSequence
+    const cut = end === undefined ? (reverse ? 0 : block.count) : block.indexOf(end)
+    const passed = reverse
+      ? new BlockRange(block, Math.max(index + 1 - countMax, cut), index + 1)
+      : new BlockRange(block, index, Math.min(index + countMax, cut))
+    // Only in a damaged log can two topics have the same id.
+    if (passed.count <= 0) return false
+    let range = match === undefined ? passed : passed.matching(match)
+    if (range.count > this.left) range = reverse ? range.last(this.left) : range.first(this.left)
+    if (range.count > 0) this.ranges.push(range)
+    this.left -= range.count
+    lane.id = undefined
+    lane.next += reverse ? -passed.count : passed.count
+    lane.left -= passed.count
+    const hasRead = walk.reads > 0
+    this.#reads += walk.reads
+    walk.reads = 0
+    if (this.left === 0 || (lanes === 1 && lane.left === 0)) return true
+    // The page stays in memory as a whole, and a scan reads many blocks faster.
+    const blocks = Math.max(needed - passed.count, 0) / block.count
+    if (this.#bytes + blocks * block.bytes.length > pageBytesMax) return false
+    if (hasRead && this.#reads + blocks * lanes > this.#readsMax) return false
+    // The label index finds a rare type faster.
+    return match === undefined || this.#bytes * limit <= smallStepBytes * (limit - this.left + 1)
+  }
+}
+
+function laneOf(
+  walk: TopicWalk,
+  from: bigint | number,
+  to: bigint | undefined,
+  reverse: boolean,
+): Lane | undefined {
+  const { trimmed, lastSequence } = walk.state
+  let next: number | undefined
+  if (typeof from === 'bigint') next = reverse ? lastUpTo(walk, from) : walk.sequenceFrom(from)
+  else if (from > trimmed.sequence && from <= lastSequence) next = from
+  if (next === undefined) return undefined
+  let end: number | undefined = reverse ? trimmed.sequence + 1 : lastSequence + 1
+  if (to !== undefined) end = reverse ? walk.sequenceFrom(to + 1n) : walk.sequenceAfter(to - 1n)
+  if (end === undefined) return undefined
+  const left = reverse ? next + 1 - end : end - next
+  return { walk, next, left, id: undefined, block: undefined }
+}
+
+/** The sequence of the last event at or before an id. Only the topic's first block proves that there is none. */
+export function lastUpTo(walk: TopicWalk, id: bigint): number | undefined {
+  const { trimmed, lastSequence } = walk.state
+  const next = walk.sequenceAfter(id)
+  if (next === undefined) return undefined
+  const isFirst = next === trimmed.sequence + 1 && next <= lastSequence
+  return isFirst && walk.idOf(next) === undefined ? undefined : next - 1
+}
+
+/** Moves the lane with the next event among those from `place` on to that place. Returns false if an id is in doubt. */
+function bringForward(lanes: Lane[], place: number, reverse: boolean): boolean {
+  for (let at = place; at < lanes.length; at++) {
+    const lane = lanes[at]!
+    if ((lane.id ??= lane.walk.idOf(lane.next)) === undefined) return false
+    const best = lanes[place]!
+    if (reverse ? lane.id <= best.id! : lane.id >= best.id!) continue
+    lanes[at] = best
+    lanes[place] = lane
+  }
+  return true
+}
+
+/** A block keeps its attributes and all its events once it has decoded them, and the cache has no room for that. */
+export function forReader(block: Block, countMax: number): Block {
+  if (!block.isShared || block.count === 1) return block
+  if (countMax < block.count && !block.hasAttributes) return block
+  const passing = new Block(block.topic, block.bytes)
+  passing.isShared = true
+  return passing
+}
