@@ -1,3 +1,8 @@
+import { eventKeysPrefix } from '@goethe/core/internal'
+import { WrittenOnce } from '../format/written-once.js'
+import type { StoreSettings } from '../opening/open-store.js'
+import { journalPrefix as usualJournalPrefix } from '../write/journal-entries.js'
+
 export interface SegmentLevelOptions {
   keyEncoding?: string | undefined
   valueEncoding?: string | undefined
@@ -38,4 +43,40 @@ export interface SegmentLevelOptions {
    * opens, the database calls this before each step that uses the path, and after it has pinned the directory.
    */
   checkPath?: (() => void) | undefined
+}
+
+interface SortedOptions {
+  readonly settings: Omit<StoreSettings, 'loop' | 'onDamage' | 'onDistrust'>
+  readonly locking: Pick<SegmentLevelOptions, 'isLocked' | 'checkPath'>
+  /** Those of abstract-level. */
+  readonly options: object
+}
+
+/** @internal */
+export function withDefaults({
+  largeBytes = 1024,
+  segmentBytes = 64 * 1024 * 1024,
+  writtenOnce,
+  journalPrefix = usualJournalPrefix,
+  eventsPrefix = eventKeysPrefix,
+  reserveBytes = 0,
+  checkedTableBytes = 256 * 1024 * 1024,
+  isReadOnly = false,
+  isLocked = false,
+  ownsHold = false,
+  checkPath,
+  ...options
+}: SegmentLevelOptions): SortedOptions {
+  const settings = {
+    largeBytes,
+    segmentBytes,
+    writtenOnce: new WrittenOnce(writtenOnce),
+    journalPrefix,
+    eventsPrefix,
+    reserveBytes,
+    checkedTableBytes,
+    isReadOnly,
+    ownsHold,
+  }
+  return { settings, locking: { isLocked, checkPath }, options }
 }
