@@ -4,14 +4,15 @@ import type { ConsumerApi, ConsumerOptions, EventLogApi } from '@goethe/core'
 /** bench/README.md must name these options wherever a row uses them. */
 export type NewWorker = (options?: ConsumerOptions) => ConsumerApi
 
-/** Gives the topic its hold and its retention, and resolves with the function that makes a worker. */
+/**
+ * Gives the topic its retention, and resolves with the function that makes a worker. The default hold protects a backlog
+ * from the first worker on, so start that before the log's first run of retention, which comes after a minute.
+ */
 export async function advisedQueue(
   log: EventLogApi,
   topic: string,
   consumer: string,
 ): Promise<NewWorker> {
-  // The hold comes first, because the topic may already have a backlog.
-  await log.setHold(topic, consumer, true)
   await log.setRetention(topic, { count: 1000 })
   return (options) => log.consumer(topic, consumer, options)
 }

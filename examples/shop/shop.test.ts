@@ -103,7 +103,7 @@ test('sets a mail aside that fails 100 times, and sends the others', async () =>
   printed.mockRestore()
 
   expect(sent).toEqual([lotte])
-  const [failed] = await log.read('mails-failed').toArray()
+  const [failed] = await log.read('shop/dead-letters').toArray()
   expect(failed?.tags).toContain('order:17')
   expect(failed?.metadata).toMatchObject({ deadLetter: { consumer: 'mailer', attempts: 100 } })
 })

@@ -55,7 +55,6 @@ async function startGoethe(packages: Packages, url: string, handle: Handle): Pro
     const table = `model_${number}`
     const projection = new Projection(log, queues[number]!, {
       store: postgresStore(pool, table),
-      hold: true,
       create: (client) => client.query(`create table ${table} (count int)`),
       apply: (events, client) => client.query(`insert into ${table} values ($1)`, [events.length]),
     })
