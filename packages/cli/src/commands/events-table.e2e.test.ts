@@ -26,7 +26,14 @@ const events = [
     metadata: { user: 'anna', schemaVersion: 2 },
   },
   { topic: 'order-2', id: '1704186000000000000', type: 'Noted', payload: '"42"' },
-  { topic: 'order-1', id: '1704186000000000001', type: 'Paid', payload: '' },
+  // This row is out of order, so it keeps its time, and gets the id of its arrival.
+  {
+    topic: 'order-1',
+    id: expect.any(String),
+    time: '2024-01-02T08:59:00.000Z',
+    type: 'Paid',
+    payload: '',
+  },
 ]
 
 test.skipIf(!hasPostgres)('an events table arrives whole, as CSV and as JSON', async () => {
@@ -50,6 +57,6 @@ test.skipIf(!hasPostgres)('an events table arrives whole, as CSV and as JSON', a
       stdio: 'pipe',
     })
     const place = { sequence: expect.any(Number), time: expect.any(String) }
-    expect(jsonLines(String(output))).toEqual(events.map((event) => ({ ...event, ...place })))
+    expect(jsonLines(String(output))).toEqual(events.map((event) => ({ ...place, ...event })))
   }
 })

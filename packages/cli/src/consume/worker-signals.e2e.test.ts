@@ -52,13 +52,6 @@ describe.skipIf(process.platform === 'win32')('a worker in a terminal', () => {
     expect(await left()).toEqual({ lag: 0, dead: 0 })
   })
 
-  test('with --tty, Ctrl-C ends the command, and makes no dead letter', async () => {
-    const { closed, signal } = await start('--tty', '--exec', command)
-    signal('SIGINT')
-    expect(await closed).toEqual([130, null])
-    expect(await left()).toEqual({ lag: 1, dead: 0 })
-  })
-
   test.each(['SIGHUP', 'SIGKILL'])('no command outlives it after %s', async (name) => {
     const { closed, signal } = await start('--exec', `(${command}) | cat`)
     signal(name)
@@ -79,13 +72,25 @@ describe.skipIf(process.platform === 'win32')('a worker in a terminal', () => {
     expect(taken.find(({ event }) => event.sequence === 2)?.attempt).toBe(1)
   })
 
-  test.each(['--json', '--exec=cat; cat /dev/zero'])(
-    'with %s, a reader that exits makes no dead letter',
-    async (option) => {
-      const { worker, closed } = await start(option)
-      worker.stdout.destroy()
-      expect(await closed).toEqual([0, null])
-      expect(await left()).toEqual({ lag: 1, dead: 0 })
-    },
-  )
+  describe.each([
+    ['a first attempt comes again', '2', { lag: 1, dead: 0 }],
+    ['a last attempt becomes a dead letter', '1', { lag: 0, dead: 1 }],
+  ])('%s', (_, attempts, outcome) => {
+    test('if Ctrl-C ends its command with --tty', async () => {
+      const { closed, signal } = await start('--max-attempts', attempts, '--tty', '--exec', command)
+      signal('SIGINT')
+      expect(await closed).toEqual([130, null])
+      expect(await left()).toEqual(outcome)
+    })
+
+    test.each(['--json', '--exec=cat; cat /dev/zero'])(
+      'if the reader of %s exits',
+      async (option) => {
+        const { worker, closed } = await start('--max-attempts', attempts, option)
+        worker.stdout.destroy()
+        expect(await closed).toEqual([0, null])
+        expect(await left()).toEqual(outcome)
+      },
+    )
+  })
 })
