@@ -248,7 +248,7 @@ describe('a cursor that polls', () => {
       await cursor.commit(events.at(-1)!)
     }
     const sessions = commit.mock.contexts.map((one) => (one as Cursor).session)
-    expect(sessions).toEqual([2, 2])
+    expect(sessions).toEqual([expect.any(Number), sessions[0]])
     expect([write.mock.calls.length, streams.mock.calls.length, unary()]).toEqual([4, 1, []])
   })
 

@@ -1,5 +1,6 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, test, vi } from 'vitest'
+import { manualClock } from '../../testing.js'
 import { EventLog } from '../event-log.js'
 
 test('a read of the owner writes nothing', async () => {
@@ -10,6 +11,7 @@ test('a read of the owner writes nothing', async () => {
     ['a', 'b'].map((payload) => ({ type: 'Placed', payload })),
   )
   const cursor = log.cursor('orders', 'mailer', { match: { types: ['Placed'] }, hold: 'bounded' })
+  await cursor.read().toArray()
   const [first] = await cursor.read().toArray()
   await cursor.commit(first!)
   const onWrite = vi.fn<() => void>()
@@ -34,7 +36,40 @@ test('a read of the owner stores its hold again', async () => {
   await log.append('orders', 'a')
   const cursor = log.cursor('orders', 'mailer', { hold: true })
   await cursor.read().toArray()
+  await cursor.read().toArray()
   await log.setHold('orders', 'mailer', false)
   await cursor.read().toArray()
   expect(await log.cursors()).toMatchObject([{ hold: true }])
+})
+
+test.for([1, 2, 3])(
+  'an owner from another history is not taken for the present one after %i reads',
+  async (reads) => {
+    const clock = manualClock()
+    const own = async (log: EventLog) => {
+      await log.append('orders', 'a')
+      const cursor = log.cursor('orders', 'mailer')
+      for (let read = 0; read < reads; read++) await cursor.read().toArray()
+      return cursor
+    }
+    await using earlier = await EventLog.open(new MemoryLevel(), { clock })
+    const { session } = await own(earlier)
+    await clock.advance(1000)
+    await using log = await EventLog.open(new MemoryLevel(), { clock })
+    const present = await own(log)
+    const [event] = await log.cursor('orders', 'mailer', { session }).read().toArray()
+    await expect(present.commit(event!)).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
+  },
+)
+
+test('a read of the owner does not wait for the confirmation of a replicated store', async () => {
+  const confirm = vi.fn<() => Promise<void>>(async () => undefined)
+  const database = Object.assign(new MemoryLevel(), { confirm })
+  Object.assign(database.supports, { confirm: true })
+  await using log = await EventLog.open(database)
+  await log.append('orders', 'a')
+  const cursor = log.cursor('orders', 'mailer')
+  confirm.mockClear()
+  for (let read = 0; read < 3; read++) await cursor.read().toArray()
+  expect(confirm).not.toHaveBeenCalled()
 })

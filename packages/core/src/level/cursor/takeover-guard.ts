@@ -1,6 +1,6 @@
 /**
- * Protects the cursors of a log with a bucket. A writer that is cut off goes on beside its successor, so a client can
- * arrive with a session or an event that only the other writer had.
+ * Protects cursors from a session or an event that only another history of the log had. That is most likely with a
+ * bucket, whose writer goes on beside its successor while it is cut off.
  */
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { type Point, pointOfText } from '../../contract/arguments/history-point.js'
@@ -34,10 +34,14 @@ export class TakeoverGuard {
     this.#context = context
   }
 
-  /** Two writers would count to the same number, so their sessions follow the clock. */
+  /**
+   * Sessions follow the clock, because a count would repeat after a restore or a deletion, and on two writers of a bucket.
+   * Only the first session of a cursor without a bucket is 1, as the manual's examples expect.
+   */
   nextSession({ session }: CursorRecord): number {
     const context = this.#context
-    return Math.max(session + 1, context.isReplaceable() ? dateOf(context.now()).getTime() : 0)
+    if (session === 0 && !context.isReplaceable()) return 1
+    return Math.max(session + 1, dateOf(context.now()).getTime())
   }
 
   /** Call it before the events are gone. */
