@@ -31,11 +31,12 @@ async function startStreaming(...args: Parameters<typeof start>) {
 }
 
 describe('a stream opens', () => {
-  it('with the tenth call within a second', async () => {
+  it('with the tenth call within ten seconds', async () => {
     const { seek, streams, clock } = await start({})
     await repeat(9, seek)
-    clock.advance(1001)
+    clock.advance(10_001)
     await repeat(9, seek)
+    clock.advance(9000)
     expect(streams).not.toHaveBeenCalled()
     await seek()
     expect(streams).toHaveBeenCalledOnce()
@@ -99,6 +100,15 @@ describe('behind a gateway', () => {
       expect([streams.mock.calls.length, await position()]).toEqual([1, 3])
     },
   )
+})
+
+it('a stream outlasts the pauses between bursts of calls', async () => {
+  const { seek, streams, unary, clock } = await startStreaming({})
+  await repeat(3, async () => {
+    clock.advance(9000)
+    await repeat(3, seek)
+  })
+  expect([streams.mock.calls.length, unary()]).toEqual([1, []])
 })
 
 it('a slow commit runs once, and holds up no other call', async () => {
