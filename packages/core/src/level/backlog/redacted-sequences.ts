@@ -2,6 +2,7 @@ import type { CheckedPosition } from '../../contract/arguments/position.js'
 import { isRedacted } from '../../contract/format/redaction-mark.js'
 import { readRedactionNote, redactionsPrefix } from '../store/erasure-records.js'
 import { appendId, within } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
 import { type ReadBudget, endsCount } from '../cursor/read-budget.js'
 
 /**
@@ -44,4 +45,14 @@ export async function redactedSequences(
     if (!endsCount(error)) throw error
   }
   return sequences
+}
+
+/** One look spares a list the search for each of its cursors, because most logs have no redaction. */
+export async function hasRedactions(store: Store): Promise<boolean> {
+  try {
+    return (await store.first(within(redactionsPrefix(store)))) !== undefined
+  } catch (error) {
+    if (!endsCount(error)) throw error
+    return true
+  }
 }

@@ -25,6 +25,8 @@ export interface CountedCursor {
   readonly topics: CursorTopics
   readonly consumer: string
   readonly record: CursorRecord
+  /** False if the log is known to have no redacted event. */
+  readonly mayHaveRedactions?: boolean
 }
 
 /** What only the workers of a consumer can tell. */
@@ -49,6 +51,8 @@ interface Source {
   readonly firstId?: bigint | undefined
   /** Set if each event in the gaps waits. The count then reads only the first. */
   readonly count?: number | undefined
+  /** With `count`: the id of the first event in the gaps, if the log finds it without a scan. */
+  readonly oldestId?: () => bigint | undefined
   waits(event: LogEvent): boolean
 }
 
@@ -62,10 +66,18 @@ export async function countWaiting(
 ): Promise<Waiting> {
   let [waiting, isPartial] = [0, false]
   let oldestId: bigint | undefined
+  const note = ({ id }: { id: bigint }): void => {
+    if (id < (oldestId ?? Infinity)) oldestId = id
+  }
   for (const source of await sourcesOf(budget, cursor, live)) {
-    const found = await readWaiting(budget, source, waitingCountMax, ({ id }) => {
-      if (id < (oldestId ?? Infinity)) oldestId = id
-    })
+    const id = budget.isSpent ? undefined : source.oldestId?.()
+    if (id !== undefined) {
+      budget.spend(1)
+      note({ id })
+      waiting += source.count!
+      continue
+    }
+    const found = await readWaiting(budget, source, waitingCountMax, note)
     waiting += source.count ?? found.count
     isPartial ||= source.count === undefined && found.isPartial
   }
@@ -125,7 +137,7 @@ async function sourcesOf(
 /** The events of the consumer's topics. */
 async function ownEvents(
   budget: ReadBudget,
-  { topics: { selector }, record }: CountedCursor,
+  { topics: { selector }, record, mayHaveRedactions = true }: CountedCursor,
   live: LiveWork | undefined,
   running: ReadonlySet<bigint>,
 ): Promise<Source> {
@@ -139,17 +151,21 @@ async function ownEvents(
     const gaps = [...(ahead ? gapsIn(ahead, id) : []), unread].filter(({ from, to }) => from <= to)
     return { selector, gaps, match, waits }
   }
-  const { trimmed, lastSequence } = await context.states.load(selector.topic)
+  const state = await context.states.load(selector.topic)
+  const { trimmed, lastSequence } = state
   const begun = live?.running.filter(({ topic }) => topic === selector.topic) ?? []
   const mustRead = !getsAll
   const afterId = record.id > trimmed.id ? record.id : trimmed.id
-  const redacted = mustRead ? [] : await redactedSequences(budget, selector.topic, afterId)
+  const redacted =
+    mustRead || !mayHaveRedactions ? [] : await redactedSequences(budget, selector.topic, afterId)
   const others = [...begun.map(({ sequence }) => sequence), ...redacted]
   const gaps = openSequences(record, others, trimmed.sequence, lastSequence)
   const firstId = gaps[0]?.from === BigInt(record.sequence + 1) ? record.id + 1n : undefined
   if (mustRead) return { selector, gaps, match, firstId, waits }
   const count = gaps.reduce((sum, { from, to }) => sum + Number(to - from) + 1, 0)
-  return { selector, gaps, firstId, count, waits: () => true }
+  const oldestId = (): bigint | undefined =>
+    gaps[0] && context.cachedId(state, Number(gaps[0].from))
+  return { selector, gaps, firstId, count, oldestId, waits: () => true }
 }
 
 /** The sequences of a topic that are neither trimmed, acknowledged, delayed nor among `others`. */
