@@ -124,6 +124,8 @@ export class TopicStates extends LoadedStates<TopicState> {
     const store = this.#store
     const state = new TopicState(topic, store)
     if (this.#resting.moveInto(state)) return state
+    // A page may load a hundred states together, and each search may wait for the disk.
+    if (store.dueTurn() !== undefined) return undefined
     const lastId = lastBlockIn(store.eventIndex?.findNow(lastBlockOf(topic)))
     if (lastId === undefined) return undefined
     const keys = this.#keysOf(state, lastId)
