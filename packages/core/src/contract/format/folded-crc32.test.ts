@@ -14,7 +14,7 @@ for (let at = 0, state = 1; at < noise.length; at++) {
 }
 
 const nearBounds = fc
-  .tuple(fc.constantFrom(1, 4, 5, 8), fc.integer({ min: -17, max: 17 }))
+  .tuple(fc.constantFrom(1, 2, 8, 9, 10, 16), fc.integer({ min: -17, max: 17 }))
   .map(([times, more]) => times * foldedBytesMin + more)
 
 it('is the CRC-32 of zlib for any length, offset and seed', () => {

@@ -23,7 +23,7 @@ const exponents = [0, 89, 117, 155]
 const restBytes = 300 * wordBytes
 
 /** Fewer bytes are not worth the copy. */
-export const foldedBytesMin = 32 * 1024
+export const foldedBytesMin = 16 * 1024
 const stepBytesMax = 128 * 1024
 
 /** The memory has zeros, the words of a step but the last ones, zeros again, and at `restAt` those last words. */
