@@ -22,9 +22,9 @@ const users = Array.from({ length: 600 }, (_, at) => `user-${1000 + at}`)
 const shown = (events: LogEvent[]): string[] => events.map((one) => `${one.id} ${one.text()}`)
 const stateOf = async (path: string) => (await readState(join(path, 'segments')))!.events!
 
-async function open(path: string, isReadOnly = false) {
+async function open(path: string, isReadOnly = false, cacheBytesMax = 0) {
   const level = logDatabase(path, { isReadOnly })
-  const log = await EventLog.open(level, { clock: manualClock(), durability: 'os' })
+  const log = await EventLog.open(level, { clock: manualClock(), durability: 'os', cacheBytesMax })
   const index = level.eventIndex(Buffer.from('!events!'))!
   return { log, index, countsOf: countReads(level), [Symbol.asyncDispose]: () => log.close() }
 }
@@ -87,6 +87,13 @@ it('a read-only database keeps the outdated index, and needs no iterator with it
   }
   expect(extend).not.toHaveBeenCalled()
   expect(await stateOf(folder.path)).toEqual(before)
+})
+
+it('the cache takes a large block while the index has no slices', async () => {
+  await using folder = await outdated()
+  await using reader = await open(folder.path, true, 2 ** 27)
+  await reader.log.seek('zones', 250)
+  expect(await assertAnswers(reader)).toBe(0)
 })
 
 it('a log with readOnly rebuilds no index, also in a directory that it could write', async () => {
