@@ -106,6 +106,10 @@ describe('a position before which events are removed', () => {
     ['190503', 'seq:190503 where it is a sequence, or 2019-05-03 where it is a time'],
     ['-6m', '-6min where it is minutes, or -183d where it is months'],
     ['now-6m', 'now-6min where it is minutes, or now-183d where it is months'],
+    [
+      '30d',
+      'end, a date such as 2026-01-31T12:00Z, a time ago such as -30d, a sequence such as seq:42, or an id',
+    ],
     ['start', 'a time, an id, or a sequence such as seq:42'],
     ['after:5', 'a time, an id, or a sequence such as seq:42'],
     ['cursor:billing', 'a time, an id, or a sequence such as seq:42'],

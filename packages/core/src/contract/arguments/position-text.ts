@@ -20,8 +20,19 @@ const idDigitsMin = 17
 /** A number with at least this many digits may also be UNIX time in seconds or milliseconds. */
 const ambiguousDigitsMin = 10
 
+const aPosition =
+  'start, end, a date such as 2026-01-31T12:00Z, a time ago such as -5m, a sequence such as ' +
+  'seq:42, an id, after:ID or cursor:CONSUMER'
+const aTrimPosition =
+  'end, a date such as 2026-01-31T12:00Z, a time ago such as -30d, a sequence such as seq:42, or an id'
+
 /** Parses a position. Relative times count back from `now`, in UNIX nanoseconds. */
 export function positionOfText(text: string, now: bigint): ParsedText<Position> {
+  return parsePosition(text, now, aPosition)
+}
+
+/** `expected` names the forms that the caller accepts. */
+function parsePosition(text: string, now: bigint, expected: string): ParsedText<Position> {
   if (text === 'start' || text === 'end') return { value: text }
   const [, kind, rest = ''] = /^(seq|after|cursor):(.*)$/s.exec(text) ?? []
   if (kind === 'cursor') {
@@ -37,9 +48,6 @@ export function positionOfText(text: string, now: bigint): ParsedText<Position> 
     return 'value' in id ? { value: { after: id.value } } : id
   }
   if (/^\d+$/.test(text) && text.length < idDigitsMin) return sequenceOfText(text)
-  const expected =
-    'start, end, a date such as 2026-01-31T12:00Z, a time ago such as -5m, a sequence such as ' +
-    'seq:42, an id, after:ID or cursor:CONSUMER'
   return nearestPlace(placeOf(text, now, expected))
 }
 
@@ -78,7 +86,7 @@ export function trimPositionOfText(text: string, now: bigint): ParsedText<bigint
   // A date without its century, such as `190503`.
   const dates = /^\d{6}$/.test(text) ? calendarDatesOfDigits(`20${text}`) : []
   if (dates.length > 0) return { expected: eitherReading(text, dates) }
-  const position = positionOfText(text, now)
+  const position = parsePosition(text, now, aTrimPosition)
   if ('expected' in position) return position
   const { value } = position
   if (typeof value === 'bigint' || typeof value === 'number' || value === 'end') return { value }
