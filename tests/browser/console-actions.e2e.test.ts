@@ -204,7 +204,7 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       await user.assertPreview(
         'Continue at',
         'start',
-        /It skips no event. It gets 2 events again.$/,
+        /It skips no event. It gets up to 2 events again.$/,
       )
       await user.assertPreview('Continue at', 'end', /8 events/)
       await user.confirm('Move')
@@ -227,6 +227,88 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       }
       await open('consumers/picky?of=*:moved', 'Move')
       await user.assertPreview('Continue at', 'end', /It never gets 2 events.$/)
+    })
+
+    test('a move repeats no job that was finished after its preview, and skips no new one', async () => {
+      async function finish(last: number): Promise<void> {
+        for await (const { event, ack, postpone } of log.consumer('busy', 'mailer')) {
+          await (event.sequence === 2 ? postpone({ delayMs: dayMs }) : ack())
+          if (event.sequence === last) break
+        }
+        await deployment.catchUp?.()
+      }
+      await log.append('busy', numbers(3))
+      await finish(3)
+      // The second time, the consumer has finished all events.
+      for (const { last, finished, effect } of [
+        { last: 8, finished: 6, effect: 'It never gets 1 event.' },
+        { last: 13, finished: 13, effect: 'It skips no event.' },
+      ]) {
+        await open('consumers/mailer?of=busy', 'Move')
+        await user.assertPreview('Continue at', 'end', /^This is the end/)
+        await user.confirmAfter('Move', async () => {
+          await log.append('busy', numbers(5))
+          await finish(finished)
+        })
+        await user.assertOutcome('success', new RegExp(`^Moved mailer. ${effect}$`))
+        expect(await log.cursor('busy', 'mailer').lag()).toBe(last - finished)
+      }
+    })
+
+    test('a move does not bring a deleted cursor back', async () => {
+      await log.append('left', numbers(5))
+      await log.cursor('left', 'reader').seek(2)
+      await open('consumers/reader?of=left', 'Move')
+      await user.assertPreview('Continue at', '#4', /It never gets 2 events.$/)
+      await user.confirmAfter('Move', async () => {
+        await log.cursor('left', 'reader').delete()
+        await deployment.catchUp?.()
+      })
+      await user.assertOutcome('problem', /^Somebody has deleted this consumer.$/)
+      expect(await log.cursor('left', 'reader').position()).toBeUndefined()
+    })
+
+    test('Retry all sends no more than it has announced, and says why it has sent fewer', async () => {
+      await log.append('twice', numbers(8))
+      await fail('twice', 'job', 3, 'old-letters')
+      await fail('twice', 'job', 5, 'new-letters')
+      await open('consumers/job?of=twice', 'Retry all')
+      await user.assertTexts('dialog h2').toEqual(['Retry 5 failed jobs?'])
+      await user.confirm('Retry')
+      await user.assertOutcome(
+        'problem',
+        /^2 of 5 dead letters went back. The others are in another dead-letter topic/,
+      )
+
+      await log.append('more', numbers(5))
+      await fail('more', 'job', 2)
+      await open('consumers/job?of=more', 'Retry all')
+      await user.confirmAfter('Retry', () => fail('more', 'job', 5))
+      await user.assertOutcome('problem', /^2 dead letters went back. The work waits/)
+      await open('topics/more%2Fdead-letters', 'Retry all')
+      await user.assertTexts('dialog p').toEqual([expect.stringMatching(/^3 dead letters will/)])
+      await user.confirmAfter('Retry', () => fail('more', 'job', 2))
+      await user.assertOutcome('problem', /^3 dead letters went back/)
+    })
+
+    test('the live view follows the first event of a topic, and redactions, trims and deletions', async () => {
+      const assertRows = () => user.assertTexts('.events .preview')
+      await open('topics/fresh')
+      await Promise.all([user.page.waitForRequest(/follow=true/), user.button('Live').click()])
+      await log.append('fresh', ['one', { payload: 'secret', tags: ['user:1'] }, 'three'])
+      await assertRows().toEqual(['three', 'secret', 'one'])
+      await user.button('Pause').click()
+      await log.redact('fresh', { match: { tags: ['user:1'] }, reason: 'Asked' })
+      await assertRows().toEqual(['three', 'Redacted Asked', 'one'])
+      await user.button('Pause').click()
+      await log.trim('fresh', { before: 3 })
+      await assertRows().toEqual(['three'])
+      await log.deleteTopic('fresh')
+      await assertRows().toEqual([])
+      await user.returnToTab()
+      await user.page.getByText('No event is stored under this name').waitFor()
+      await log.append('fresh', 'again')
+      await assertRows().toEqual(['again'])
     })
 
     test('a retry says which dead letters have stayed, and that no worker is running', async () => {

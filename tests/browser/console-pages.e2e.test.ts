@@ -4,7 +4,7 @@ import type { Caller } from '@goethe/server'
 import { MemoryLevel } from 'memory-level'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { hasChromium } from './chromium'
-import { type ConsoleHost, hostConsole } from './console-host'
+import { type ConsoleHost, hostConsole, waitMs } from './console-host'
 import { ConsoleUser } from './console-user'
 
 const range = (first: number, last: number): string[] =>
@@ -55,10 +55,6 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
   const assertRows = () => user.assertTexts('.events .preview')
   const field = (name: string) => user.page.locator(`[name=${name}]`)
   const chooseZone = (zone: string) => user.page.getByLabel('Time zone').selectOption(zone)
-
-  /** A page that becomes visible asks at once for all that it would ask for regularly. */
-  const returnToTab = () =>
-    user.page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
 
   async function assertCounts(count: number): Promise<void> {
     await user.assertTexts('.facts div:first-child dd').toEqual([String(count)])
@@ -145,7 +141,7 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await assertRows().toEqual(['two', 'one'])
     await assertCounts(2)
     await log.append('news', 'three')
-    await returnToTab()
+    await user.returnToTab()
     await assertRows().toEqual(['three', 'two', 'one'])
 
     await Promise.all([user.page.waitForRequest(/follow=true/), user.button('Live').click()])
@@ -153,12 +149,12 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await assertRows().toEqual(['five', 'four'])
     await assertCounts(5)
     await log.trim('news', { before: 5 })
-    await returnToTab()
+    await user.returnToTab()
     await assertRows().toEqual(['five'])
     await assertCounts(1)
 
     await log.deleteTopic('news')
-    await returnToTab()
+    await user.returnToTab()
     await user.page.getByText('No event is stored under this name').waitFor()
     await user.assertTexts('.facts, figure, .events').toEqual([])
   })
@@ -169,11 +165,186 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await user.page.locator('.events button').click()
     await user.button('Copy payload').waitFor()
     await log.append('busy', range(1, 150))
-    await returnToTab()
+    await user.returnToTab()
     await assertCounts(151)
     await assertRows().toEqual(['first'])
     await user.page.locator('.events [aria-expanded]').click()
     await assertRows().toHaveLength(100)
+  })
+
+  test.for(['selected', 'scrolled to'])(
+    'a row that is %s stays while new events arrive',
+    async (way) => {
+      await log.append(way, range(1, 100))
+      await user.open(`topics/${way}`)
+      const cell = user.page.locator('.events .preview').nth(way === 'selected' ? 0 : 60)
+      await (way === 'selected' ? cell.selectText() : cell.scrollIntoViewIfNeeded())
+      // The browser reports a scroll with its next frame.
+      await user.page.evaluate(() => new Promise(requestAnimationFrame))
+      await log.append(way, range(101, 200))
+      await user.returnToTab()
+      await user.button('Newer').waitFor()
+      await assertRows().toEqual(range(1, 100).toReversed())
+      await user.page.evaluate(() => (getSelection()!.removeAllRanges(), scrollTo(0, 0)))
+      await assertRows().toEqual(range(101, 200).toReversed())
+    },
+  )
+
+  test('a page with an open row shows redactions and trims', async () => {
+    await log.append('read', ['one', { payload: 'secret', tags: ['user:1'] }, 'three'])
+    await user.open('topics/read')
+    await user.page.locator('.events [aria-expanded]').first().click()
+    await log.redact('read', { match: { tags: ['user:1'] }, reason: 'Asked' })
+    await log.trim('read', { before: 2 })
+    await user.returnToTab()
+    await assertRows().toEqual(['three', 'Redacted Asked'])
+    await user.assertTexts('.pager').toEqual([])
+    expect(await user.page.locator('.details').count()).toBe(1)
+    await log.trim('read', { before: 'end' })
+    await user.returnToTab()
+    await assertRows().toEqual([])
+  })
+
+  test('an open row stays in the live view', async () => {
+    await log.append('stream', 'before')
+    await Promise.all([
+      user.page.waitForRequest(/follow=true/),
+      user.open('topics/stream?live=yes'),
+    ])
+    await log.append('stream', 'first')
+    await user.page.locator('.events [aria-expanded]').click()
+    await user.button('Copy payload').waitFor()
+    await log.append('stream', range(1, 250))
+    await user.page.getByText('New rows wait').waitFor()
+    await assertRows().toEqual(['first'])
+    await user.page.locator('.events [aria-expanded]').click()
+    await assertRows().toEqual(range(51, 250).toReversed())
+  })
+
+  test('an open row and a dialog stay while more jobs fail', async () => {
+    async function fail(last: number): Promise<void> {
+      for await (const { event, nack } of log.consumer('failing', 'job', { maxAttempts: 1 })) {
+        await nack({ error: 'No address' })
+        if (event.sequence === last) break
+      }
+      await user.returnToTab()
+    }
+    const assertJobs = () => user.assertTexts('.jobs td.name > a')
+    await log.append('failing', range(1, 31))
+    await fail(1)
+    await user.open('consumers/job?of=failing')
+    await user.button('Details').click()
+    await user.button('Copy payload').waitFor()
+    await fail(2)
+    await user.page.getByText('New rows wait').waitFor()
+    await assertJobs().toEqual(['failing #1'])
+    await user.button('Details').click()
+    await assertJobs().toEqual(['failing #2', 'failing #1'])
+    await user.button('Discard').last().click()
+    await fail(31)
+    await assertJobs().toHaveLength(25)
+    await user.confirm('Discard')
+    await user.assertOutcome('success', /^Discarded failing #1.$/)
+  })
+
+  test('a dialog closes when the user goes to another page', async () => {
+    await user.open('topics')
+    await user.page.goto('#/topics/hooks')
+    await user.button('Trim').click()
+    await user.dialog.waitFor()
+    await user.page.goBack()
+    await user.assertTexts('dialog').toEqual([])
+  })
+
+  test('the first page follows new events also after a visit to an older one', async () => {
+    await log.append('turned', range(1, 150))
+    await user.open('topics/turned')
+    await user.button('Older').click()
+    await user.button('Newer').click()
+    await user.page.waitForURL(/turned$/)
+    await assertRows().toEqual(range(51, 150).toReversed())
+    await log.append('turned', '151')
+    await user.returnToTab()
+    await assertRows().toEqual(range(52, 151).toReversed())
+  })
+
+  test('the page of all events follows appends and redactions', async () => {
+    await log.append('all', { type: 'Seen', payload: 'secret', tags: ['user:2'] })
+    await user.open('events?type=Seen')
+    await assertRows().toEqual(['secret'])
+    await log.append('all', { type: 'Seen', payload: 'new' })
+    await user.returnToTab()
+    await assertRows().toEqual(['new', 'secret'])
+    await log.redact('all', { match: { tags: ['user:2'] }, reason: 'Asked' })
+    await user.returnToTab()
+    await assertRows().toEqual(['new', 'Redacted Asked'])
+  })
+
+  test('a retention waits for the present limits, and keeps those that the user leaves alone', async () => {
+    await log.append('kept', 'one')
+    await log.setRetention('kept', { ageMs: 86_400_000 })
+    await user.page.route('**/v1/topics/kept', (route) => route.fulfill({ status: 502 }))
+    await user.open('topics/kept')
+    await user.button('Retention').click()
+    await user.dialog.getByText('The present limits are unknown').waitFor()
+    expect(await user.button('Keep everything').isDisabled()).toBe(true)
+    await user.assertPreview('Number of events', '1000', /is unknown/)
+    expect(await user.button('Set').isDisabled()).toBe(true)
+    await user.page.unrouteAll()
+    await user.confirm('Set')
+    await user.assertOutcome('success', /keeps at most/)
+    expect((await log.describe('kept')).retention).toEqual({ ageMs: 86_400_000, count: 1000 })
+  })
+
+  test('a preview that fails does not keep its earlier count', async () => {
+    await log.append('stale', range(1, 10))
+    await user.open('topics/stale')
+    await user.button('Retention').click()
+    await user.assertPreview('Number of events', '100', /^This removes no event/)
+    await user.page.route('**/v1/topics/stale', (route) => route.fulfill({ status: 502 }))
+    await user.returnToTab()
+    await user.assertTexts('dialog .warning').toEqual([expect.stringMatching(/is unknown.* 502/)])
+  })
+
+  test('a retention by size says that a batch may stay', async () => {
+    await log.append('batch', range(100, 199))
+    await user.open('topics/batch')
+    await user.button('Retention').click()
+    await user.assertPreview('Size', '30 B', /up to 90 events.* written together may stay/)
+    await user.confirm('Set')
+    await user.assertOutcome('success', /written together may stay/)
+  })
+
+  test('a trim without a count removes no event that arrives after its warning', async () => {
+    await log.append('unseen', range(1, 10))
+    caller = { name: 'keeper', grants: [{ topics: 'unseen', rights: ['admin'] }] }
+    await user.open('topics/unseen')
+    await user.button('Trim').click()
+    await user.assertPreview('Remove events before', 'end', /is unknown/)
+    await user.dialog.locator('.dangerous:enabled').waitFor()
+    await user.confirmAfter('Remove', () => log.append('unseen', 'later'))
+    await user.assertOutcome('success', /^Removed 10 events.$/)
+  })
+
+  test('the list of topics refreshes only the rows on the screen, and none during an outage', async () => {
+    for (const name of range(10, 59)) await log.append(`many-${name}`, 'one')
+    await user.open('topics?search=many-')
+    const assertNumbers = () => user.assertTexts('.topics tbody td:nth-child(2)')
+    await assertNumbers().toEqual(Array(50).fill('1'))
+    for (const name of ['many-10', 'many-59']) await log.append(name, 'two')
+    await user.returnToTab()
+    await assertNumbers().toEqual(['2', ...Array<string>(49).fill('1')])
+    await user.page.getByRole('link', { name: 'many-59' }).scrollIntoViewIfNeeded()
+    await assertNumbers().toEqual(['2', ...Array<string>(48).fill('1'), '2'])
+
+    const paths: string[] = []
+    await user.page.route(/\/v1\/topics(\?|\/many-59$)/, (route) => {
+      paths.push(new URL(route.request().url()).pathname)
+      return route.abort()
+    })
+    await user.returnToTab()
+    await expect.poll(() => paths.length, { timeout: waitMs }).toBeGreaterThan(1)
+    expect(new Set(paths)).toEqual(new Set(['/v1/topics']))
   })
 
   test('the list of topics refreshes', async () => {
@@ -183,7 +354,7 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await assertCells().toEqual(['list/a', '1'])
     await log.append('list/a', 'two')
     await log.append('list/b', 'one')
-    await returnToTab()
+    await user.returnToTab()
     await assertCells().toEqual(['list/a', '2', 'list/b', '1'])
   })
 

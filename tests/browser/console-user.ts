@@ -20,6 +20,21 @@ export class ConsoleUser {
     await this.page.goto(`#/${place}`)
   }
 
+  /** A page that becomes visible asks at once for all that it would ask for regularly. */
+  async returnToTab(): Promise<void> {
+    await this.page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+  }
+
+  /** Confirms a dialog after `step`. Requests wait meanwhile, so that no refresh shows the step's effect before. */
+  async confirmAfter(name: string, step: () => Promise<unknown>): Promise<void> {
+    let resume!: () => void
+    const resumed = new Promise<void>((resolve) => (resume = resolve))
+    await this.page.route(/\/v1\//, (route) => resumed.then(() => route.continue()))
+    await step()
+    await this.confirm(name)
+    resume()
+  }
+
   button(name: string): Locator {
     return this.page.getByRole('button', { name, exact: true })
   }

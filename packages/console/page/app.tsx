@@ -7,6 +7,7 @@ import { TopicCursors } from './consumers/topic-cursors.js'
 import { DatabasePage } from './database/database-page.js'
 import { Attention } from './overview/attention.js'
 import { BucketNotice } from './parts/bucket-notice.js'
+import { OpenedDialog } from './parts/dialog.js'
 import { Empty, Problem } from './parts/notice.js'
 import { OutcomeNotice } from './parts/outcome.js'
 import { linkTo, route } from './parts/route.js'
@@ -83,6 +84,7 @@ export function App(): JSX.Element {
           <BucketNotice />
           <OutcomeNotice />
           <Place />
+          <OpenedDialog />
         </>
       )}
     </>

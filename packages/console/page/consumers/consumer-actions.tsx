@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import { type Outcome, done } from '../parts/outcome.js'
 import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { Cursor } from '../server/answers.js'
@@ -16,47 +15,44 @@ type Action = 'Pause' | 'Resume' | 'Move'
 
 /** The buttons that pause, resume or move a consumer. */
 export function ConsumerActions({ cursor }: { cursor: Cursor }): JSX.Element {
+  const dialogOf = (action: Action): JSX.Element =>
+    action === 'Move' ? (
+      <MoveDialog cursor={cursor} />
+    ) : (
+      <PauseDialog cursor={cursor} action={action} />
+    )
+  return (
+    <>
+      {actionsOf(cursor).map((action) => (
+        <button key={action} type="button" onClick={() => openDialog(dialogOf(action))}>
+          {action}
+        </button>
+      ))}
+    </>
+  )
+}
+
+function PauseDialog({ cursor, action }: { cursor: Cursor; action: Action }): JSX.Element {
   const { topic, consumer } = cursor
-  const [asked, setAsked] = useState<Action>()
-  const close = (): void => {
-    setAsked(undefined)
-  }
   const pauseOrResume = async (): Promise<Outcome> => {
-    const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, asked!.toLowerCase()])
+    const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, action.toLowerCase()])
     await call(path, { method: 'POST', body: {} })
-    if (asked === 'Pause') return done(`Paused ${consumer}.`)
+    if (action === 'Pause') return done(`Paused ${consumer}.`)
     const text = `Resumed ${consumer}.`
     return isPlain(cursor) ? done(text) : outcomeForWorkers(text, [cursor])
   }
   return (
-    <>
-      {actionsOf(cursor).map((action) => (
-        <button
-          key={action}
-          type="button"
-          onClick={() => {
-            setAsked(action)
-          }}
-        >
-          {action}
-        </button>
-      ))}
-      {asked === 'Move' && <MoveDialog cursor={cursor} onClose={close} />}
-      {(asked === 'Pause' || asked === 'Resume') && (
-        <Dialog
-          title={`${asked} ${consumer} of ${topicsText(cursor)}?`}
-          action={asked}
-          onAction={pauseOrResume}
-          onClose={close}
-        >
-          <p>
-            {asked === 'Pause'
-              ? 'Its workers finish their running events, and start no others until you resume it. The pause survives restarts.'
-              : `Its workers continue with the waiting jobs (${waitingText(cursor)}).`}
-          </p>
-        </Dialog>
-      )}
-    </>
+    <Dialog
+      title={`${action} ${consumer} of ${topicsText(cursor)}?`}
+      action={action}
+      onAction={pauseOrResume}
+    >
+      <p>
+        {action === 'Pause'
+          ? 'Its workers finish their running events, and start no others until you resume it. The pause survives restarts.'
+          : `Its workers continue with the waiting jobs (${waitingText(cursor)}).`}
+      </p>
+    </Dialog>
   )
 }
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { countText, plural } from '../parts/quantity.js'
 import type { Cursor } from '../server/answers.js'
@@ -12,23 +12,18 @@ import { topicsText } from './consumer-link.js'
 import { findLetters } from './own-letters.js'
 
 /** The button that discards the dead letters of a consumer, and leaves those of all others. */
-export function DiscardAll({ cursor }: { cursor: Cursor }): JSX.Element {
+export function DiscardAll({ cursor }: { cursor: Cursor }): JSX.Element | null {
   const last = cursor.lastDeadLetter
-  // A job that fails after the click must stay, because the operator has not seen it.
-  const [asked, setAsked] = useState<Cursor>()
+  if (!last || !may('admin', last.topic) || !mayInAll('admin', cursor)) return null
   return (
-    <>
-      {last && may('admin', last.topic) && mayInAll('admin', cursor) && (
-        <button type="button" onClick={() => setAsked(cursor)}>
-          Discard all
-        </button>
-      )}
-      {asked && <DiscardDialog cursor={asked} onClose={() => setAsked(undefined)} />}
-    </>
+    <button type="button" onClick={() => openDialog(<DiscardDialog cursor={cursor} />)}>
+      Discard all
+    </button>
   )
 }
 
-function DiscardDialog({ cursor, onClose }: { cursor: Cursor; onClose: () => void }): JSX.Element {
+/** A job that fails after the dialog has opened stays, because the operator has not seen it. */
+function DiscardDialog({ cursor }: { cursor: Cursor }): JSX.Element {
   const [count, setCount] = useState<number>()
   const [closing] = useState(() => new AbortController())
   useEffect(() => () => closing.abort(), [closing])
@@ -39,7 +34,6 @@ function DiscardDialog({ cursor, onClose }: { cursor: Cursor; onClose: () => voi
       dismissal={count === undefined ? 'Cancel' : 'Stop'}
       isDangerous
       onAction={() => discardLetters(cursor, closing.signal, setCount)}
-      onClose={onClose}
     >
       <p>
         <b>{cursor.consumer}</b> of {topicsText(cursor)} never gets these jobs back. Their copies

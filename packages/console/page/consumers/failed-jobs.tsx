@@ -2,7 +2,9 @@ import type { JSX } from 'preact'
 import { Empty, Problem } from '../parts/notice.js'
 import { changeQuery, linkTo, numberIn, route } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
+import { useHeld } from '../parts/use-held.js'
 import { useLast } from '../parts/use-last.js'
+import { heldBackText, useReading } from '../parts/use-reading.js'
 import type { Cursor } from '../server/answers.js'
 import { LetterTable } from '../topics/letter-table.js'
 import { findLetters } from './own-letters.js'
@@ -29,7 +31,9 @@ function Letters({
   const olderFrom = numberIn(route.use().query['from'])
   const setOlderFrom = (from: number | undefined): void =>
     changeQuery({ show: 'failed', from: from?.toString() })
-  const sequence = olderFrom ?? last.sequence
+  const { ref, isReading } = useReading()
+  const newest = useHeld(last.sequence, isReading)
+  const sequence = olderFrom ?? newest
   // The search runs again only when the dead letters have changed.
   const { result, problem } = useAnswer(`${sequence} ${cursor.failed}`, {
     load: (_key, options) => findLetters(cursor, { topic, sequence }, options),
@@ -38,8 +42,9 @@ function Letters({
   if (found === undefined) return <Problem text={problem} />
   const { letters, next, areOpen } = found
   return (
-    <>
+    <div ref={ref}>
       <Problem text={problem} />
+      {olderFrom === undefined && newest < last.sequence && <p class="notice">{heldBackText}</p>}
       {letters.length === 0 ? (
         <Empty>This part of the dead-letter topic has none of this consumer.</Empty>
       ) : (
@@ -66,6 +71,6 @@ function Letters({
         failed until somebody retries or discards them.
         {!areOpen && ' The list may include some that were retried or discarded already.'}
       </p>
-    </>
+    </div>
   )
 }

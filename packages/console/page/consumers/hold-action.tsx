@@ -1,7 +1,6 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { isPlain, mayInAll } from '../server/cursors.js'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import type { Cursor } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
@@ -11,9 +10,26 @@ import { purposeOf } from './trouble.js'
 
 /** The buttons that set or release the hold of a consumer. Only administrators get them, because a release can lose jobs. */
 export function HoldAction({ cursor }: { cursor: Cursor }): JSX.Element | null {
-  const { topic, consumer } = cursor
-  const [hold, setHold] = useState<boolean>()
   if (purposeOf(cursor) !== undefined || !mayInAll('admin', cursor)) return null
+  const ask = (hold: boolean) => () => openDialog(<HoldDialog cursor={cursor} hold={hold} />)
+  return (
+    <>
+      {!cursor.hold && (
+        <button type="button" onClick={ask(true)}>
+          Hold events
+        </button>
+      )}
+      {(cursor.hold || cursor.boundedHold) && (
+        <button type="button" onClick={ask(false)}>
+          Release events
+        </button>
+      )}
+    </>
+  )
+}
+
+function HoldDialog({ cursor, hold }: { cursor: Cursor; hold: boolean }): JSX.Element {
+  const { topic, consumer } = cursor
   const store = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'hold'])
     const { exists } = await call<{ exists: boolean }>(path, { method: 'POST', body: { hold } })
@@ -23,31 +39,16 @@ export function HoldAction({ cursor }: { cursor: Cursor }): JSX.Element | null {
   const noun = isPlain(cursor) ? 'uncommitted event' : 'unfinished job'
   const action = hold ? 'Hold' : 'Release'
   return (
-    <>
-      {!cursor.hold && (
-        <button type="button" onClick={() => setHold(true)}>
-          Hold events
-        </button>
-      )}
-      {(cursor.hold || cursor.boundedHold) && (
-        <button type="button" onClick={() => setHold(false)}>
-          Release events
-        </button>
-      )}
-      {hold !== undefined && (
-        <Dialog
-          title={`${action} the events of ${consumer} of ${topicsText(cursor)}?`}
-          action={action}
-          onAction={store}
-          onClose={() => setHold(undefined)}
-        >
-          <p>
-            {hold
-              ? `Retention and trims then keep its oldest ${noun}, and all later events, whatever their age and size.`
-              : `Retention and trims can then remove its ${noun}s. Its program may set a hold again at its next start.`}
-          </p>
-        </Dialog>
-      )}
-    </>
+    <Dialog
+      title={`${action} the events of ${consumer} of ${topicsText(cursor)}?`}
+      action={action}
+      onAction={store}
+    >
+      <p>
+        {hold
+          ? `Retention and trims then keep its oldest ${noun}, and all later events, whatever their age and size.`
+          : `Retention and trims can then remove its ${noun}s. Its program may set a hold again at its next start.`}
+      </p>
+    </Dialog>
   )
 }

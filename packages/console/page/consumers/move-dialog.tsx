@@ -4,23 +4,20 @@ import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
 import { Dialog } from '../parts/dialog.js'
 import { Field } from '../parts/field.js'
-import { type Outcome, done } from '../parts/outcome.js'
+import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
 import { timeText, zone } from '../parts/time.js'
 import { typedPosition } from '../parts/typed-values.js'
-import { type CursorName, isOverSeveral } from '../server/cursors.js'
+import { type CursorName, isOverSeveral, loadCursor } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
 import { receiptOf } from '../server/places.js'
 import { call } from '../server/request.js'
-import { type Move, previewMove } from './move-preview.js'
+import { type Move, previewMove, updateMove } from './move-preview.js'
 
-interface MoveDialogProps {
-  readonly cursor: CursorName
-  readonly onClose: () => void
-}
+const deletedText = 'Somebody has deleted this consumer.'
 
 /** Moves a consumer to another event, and says first which events it gets again or never. */
-export function MoveDialog({ cursor, onClose }: MoveDialogProps): JSX.Element {
+export function MoveDialog({ cursor }: { cursor: CursorName }): JSX.Element {
   const { topic, consumer } = cursor
   const [text, setText] = useState('')
   const parsed = text.trim() === '' ? undefined : parseTarget(text, cursor)
@@ -28,7 +25,11 @@ export function MoveDialog({ cursor, onClose }: MoveDialogProps): JSX.Element {
   const preview = usePreview(position, (to, options) => previewMove(cursor, to, options))
   const move = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'seek'])
-    const { result } = preview
+    const result = preview.result && (await updateMove(cursor, preview.result))
+    // A move would create the cursor again.
+    const isDeleted =
+      result === undefined ? (await loadCursor(cursor, {})) === null : result === null
+    if (isDeleted) return shortfall(deletedText)
     await call(path, { method: 'POST', body: { to: result?.to ?? position } })
     return done(`Moved ${consumer}.${result ? ` ${effectText(result)}` : ''}`)
   }
@@ -39,7 +40,6 @@ export function MoveDialog({ cursor, onClose }: MoveDialogProps): JSX.Element {
       isDangerous
       isReady={preview.isShown && preview.result !== null}
       onAction={move}
-      onClose={onClose}
     >
       <Field
         label="Continue at"
@@ -50,9 +50,7 @@ export function MoveDialog({ cursor, onClose }: MoveDialogProps): JSX.Element {
       />
       <ActionPreview
         preview={preview}
-        textOf={(found) =>
-          found ? targetText(found) + effectText(found) : 'Somebody has deleted this consumer.'
-        }
+        textOf={(found) => (found ? targetText(found) + effectText(found) : deletedText)}
       />
     </Dialog>
   )
@@ -77,7 +75,7 @@ function targetText({ event, isEnd }: Move): string {
 function effectText({ skipped: { count, bound }, repeated }: Move): string {
   const skipped = bound ? `${bound} ${plural(count, 'event')}` : count > 0 && plural(count, 'event')
   const again =
-    repeated === 'some' ? 'its finished events from there on' : plural(repeated, 'event')
+    repeated === 'some' ? 'its finished events from there on' : `up to ${plural(repeated, 'event')}`
   return (
     (skipped ? `It never gets ${skipped}.` : 'It skips no event.') +
     (repeated === 0 ? '' : ` It gets ${again} again.`)

@@ -1,17 +1,18 @@
 /** Finds which events a consumer would skip or get again after a move. */
 import { isTimePosition, positionOfText } from '@goethe/core/internal'
-import type { Cursor, EventReference, LogStatus, StoredEvent } from '../server/answers.js'
+import type { Cursor, EventReference, StoredEvent } from '../server/answers.js'
 import { type CursorName, isOverSeveral, loadCursor, mayInAll, readOf } from '../server/cursors.js'
 import { firstEvent } from '../server/first-event.js'
 import { idText } from '../server/ids.js'
+import { loadLastId } from '../server/last-id.js'
 import { logNow } from '../server/log-time.js'
-import { type RequestOptions, call } from '../server/request.js'
+import type { RequestOptions } from '../server/request.js'
 import { type UnfinishedJobs, loadUnfinishedJobs } from '../server/unfinished-jobs.js'
 
 export interface Move extends Target {
   /** The unfinished events before the target. */
   readonly skipped: { readonly count: number; readonly bound?: 'up to' | 'at least' }
-  /** The number of finished events from the target on; 'some' if they cannot be counted. */
+  /** The number of finished events from the target on, with those that its query leaves out; 'some' if they cannot be counted. */
   readonly repeated: number | 'some'
 }
 
@@ -35,7 +36,28 @@ export async function previewMove(
   const target = await targetOf(name, position, options)
   const cursor = await loadCursor(name, options)
   if (cursor === null) return null
-  const unfinished = await loadUnfinishedJobs(cursor, options)
+  return moveTo(target, cursor, await loadUnfinishedJobs(cursor, options))
+}
+
+/**
+ * Brings a move up to date, right before it happens. Workers may have passed its target since the preview. A move that
+ * was to repeat nothing then goes to their first unfinished job, and so skips the same jobs as before.
+ */
+export async function updateMove(name: CursorName, shown: Move): Promise<Move | null> {
+  const end = await endOfLog({})
+  const cursor = await loadCursor(name, {})
+  if (cursor === null) return null
+  const unfinished = await loadUnfinishedJobs(cursor, {})
+  const isPassed =
+    shown.repeated === 0 && repeatedBy({ ...shown, isEnd: false }, cursor, unfinished) !== 0
+  return moveTo(
+    isPassed ? (firstUnfinished(shown, cursor, unfinished) ?? end) : shown,
+    cursor,
+    unfinished,
+  )
+}
+
+function moveTo(target: Target, cursor: Cursor, unfinished: UnfinishedJobs): Move {
   return {
     ...target,
     skipped: skippedBy(target, cursor, unfinished),
@@ -43,15 +65,36 @@ export async function previewMove(
   }
 }
 
+/** Searches from a target on, as far as the list of jobs tells. Undefined if the consumer has finished all of them. */
+function firstUnfinished(
+  target: Target,
+  cursor: Cursor,
+  { jobs, cutAfter }: UnfinishedJobs,
+): Target | undefined {
+  const job = jobs.find((one) => !isBefore(one, target))
+  if (job && (cutAfter === undefined || BigInt(job.id) <= cutAfter)) return targetAt(job, cursor)
+  if (cutAfter === undefined) return undefined
+  return isBefore(cursor, target) ? { ...target, isEnd: false } : targetAfter(BigInt(cursor.id))
+}
+
+function targetAt({ id, sequence }: EventReference, name: CursorName): Target {
+  return { to: idText(id), id: BigInt(id), sequence: isOverSeveral(name) ? undefined : sequence }
+}
+
+function targetAfter(id: bigint): Target & { readonly id: bigint } {
+  return { to: `after:${idText(id)}`, id: id + 1n }
+}
+
+async function endOfLog(options: RequestOptions): Promise<Target & { readonly id: bigint }> {
+  return { ...targetAfter(await loadLastId(options)), isEnd: true }
+}
+
 async function targetOf(name: CursorName, text: string, options: RequestOptions): Promise<Target> {
   // Before the read, so that an event which arrives meanwhile comes after the end.
-  const { lastId } = await call<LogStatus>('v1/status', options)
-  const end = { to: `after:${idText(lastId)}`, id: BigInt(lastId) + 1n, isEnd: true }
+  const end = await endOfLog(options)
   if (mayInAll('read', name)) {
     const event = await firstEvent({ ...readOf(name), from: text }, options)
-    if (event === undefined) return end
-    const sequence = isOverSeveral(name) ? undefined : event.sequence
-    return { to: idText(event.id), id: BigInt(event.id), sequence, event }
+    return event === undefined ? end : { ...targetAt(event, name), event }
   }
   const parsed = positionOfText(text, isTimePosition(text) ? await logNow(options) : 0n)
   const value = 'value' in parsed ? parsed.value : 'end'

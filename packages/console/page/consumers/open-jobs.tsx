@@ -1,6 +1,6 @@
 /** The lists of a consumer's jobs that have not ended. */
 import type { ComponentChildren, JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { openDialog } from '../parts/dialog.js'
 import { Moment } from '../parts/moment.js'
 import { Empty } from '../parts/notice.js'
 import { countText } from '../parts/quantity.js'
@@ -71,7 +71,8 @@ export function RunningJobs(props: ListProps): JSX.Element {
 /** The jobs that have failed come before those that were only postponed. */
 export function DelayedJobs(props: ListProps): JSX.Element {
   const { cursor, work } = props
-  const [asked, setAsked] = useState<{ job?: EventReference }>()
+  const ask = (job?: EventReference) => () =>
+    openDialog(<RetryNowDialog cursor={cursor} job={job} />)
   const mayRetry = mayInAll('consume', cursor)
   const jobs = [...work.delayed].sort((a, b) => Math.sign(b.attempts) - Math.sign(a.attempts))
   const columns = [
@@ -85,7 +86,7 @@ export function DelayedJobs(props: ListProps): JSX.Element {
     <>
       {mayRetry && jobs.length > 1 && (
         <p class="pager">
-          <button type="button" onClick={() => setAsked({})}>
+          <button type="button" onClick={ask()}>
             Retry all now
           </button>
         </p>
@@ -110,7 +111,7 @@ export function DelayedJobs(props: ListProps): JSX.Element {
             </td>
             {mayRetry && (
               <td class="buttons">
-                <button type="button" onClick={() => setAsked({ job })}>
+                <button type="button" onClick={ask(job)}>
                   Retry now
                 </button>
               </td>
@@ -118,9 +119,6 @@ export function DelayedJobs(props: ListProps): JSX.Element {
           </>
         )}
       </JobTable>
-      {asked && (
-        <RetryNowDialog cursor={cursor} job={asked.job} onClose={() => setAsked(undefined)} />
-      )}
     </>
   )
 }

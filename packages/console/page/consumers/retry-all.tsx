@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import { plural } from '../parts/quantity.js'
 import type { Cursor } from '../server/answers.js'
 import { mayInAll } from '../server/cursors.js'
@@ -9,36 +8,34 @@ import { replayLetters } from '../topics/replay-letters.js'
 import { topicsText } from './consumer-link.js'
 
 /** The button that gives a consumer its dead letters back, and leaves those of all others. */
-export function RetryAll({ cursor }: { cursor: Cursor }): JSX.Element {
-  const { topic, consumer, failed = 0, lastDeadLetter: last } = cursor
-  // The dialog must stay with its topic and its error while the counts change.
-  const [asked, setAsked] = useState<{ letters: string; count: number }>()
+export function RetryAll({ cursor }: { cursor: Cursor }): JSX.Element | null {
+  const last = cursor.lastDeadLetter
+  if (!last || !may('admin', last.topic) || !mayInAll('admin', cursor)) return null
   return (
-    <>
-      {last && may('admin', last.topic) && mayInAll('admin', cursor) && (
-        <button
-          type="button"
-          class="main"
-          onClick={() => setAsked({ letters: last.topic, count: failed })}
-        >
-          Retry all
-        </button>
-      )}
-      {asked && (
-        <Dialog
-          title={`Retry ${plural(asked.count, 'failed job')}?`}
-          action="Retry"
-          onAction={() =>
-            replayLetters(asked.letters, [cursor], { consumer, consumerTopics: topic })
-          }
-          onClose={() => setAsked(undefined)}
-        >
-          <p>
-            <b>{consumer}</b> of {topicsText(cursor)} handles its dead letters in {asked.letters}{' '}
-            again, with all their attempts. Those of other consumers stay.
-          </p>
-        </Dialog>
-      )}
-    </>
+    <button
+      type="button"
+      class="main"
+      onClick={() => openDialog(<RetryDialog cursor={cursor} letters={last.topic} />)}
+    >
+      Retry all
+    </button>
+  )
+}
+
+function RetryDialog({ cursor, letters }: { cursor: Cursor; letters: string }): JSX.Element {
+  const { topic, consumer, failed = 0 } = cursor
+  const wanted = { consumer, consumerTopics: topic, limit: failed }
+  return (
+    <Dialog
+      title={`Retry ${plural(failed, 'failed job')}?`}
+      action="Retry"
+      onAction={() => replayLetters(letters, [cursor], wanted)}
+    >
+      <p>
+        <b>{consumer}</b> of {topicsText(cursor)} handles its dead letters in {letters} again, with
+        all their attempts. Those of other consumers stay, and so do those in other dead-letter
+        topics.
+      </p>
+    </Dialog>
   )
 }

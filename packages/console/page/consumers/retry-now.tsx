@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import type { Outcome } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
@@ -13,14 +12,11 @@ interface RetryNowProps {
   readonly cursor: Cursor
   /** Undefined for all delayed jobs. */
   readonly job: EventReference | undefined
-  readonly onClose: () => void
 }
 
 /** Asks before it ends the delay of one job, or of all. */
-export function RetryNowDialog({ cursor, job, onClose }: RetryNowProps): JSX.Element {
+export function RetryNowDialog({ cursor, job }: RetryNowProps): JSX.Element {
   const { topic, consumer } = cursor
-  // The question must not change while the operator reads it.
-  const [count] = useState(cursor.retrying ?? 0)
   const retry = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'retry'])
     const body = job ? { id: job.id } : {}
@@ -31,9 +27,9 @@ export function RetryNowDialog({ cursor, job, onClose }: RetryNowProps): JSX.Ele
         : `Ended the delay of ${plural(ended.count, 'job')}.`
     return outcomeForWorkers(text, [cursor])
   }
-  const what = job ? `${job.topic} #${job.sequence}` : plural(count, 'delayed job')
+  const what = job ? `${job.topic} #${job.sequence}` : plural(cursor.retrying ?? 0, 'delayed job')
   return (
-    <Dialog title={`Retry ${what} now?`} action="Retry now" onAction={retry} onClose={onClose}>
+    <Dialog title={`Retry ${what} now?`} action="Retry now" onAction={retry}>
       <p>
         <b>{consumer}</b> of {topicsText(cursor)} does not wait for the rest of the delay. A job
         that fails again uses up an attempt. Its order, its limits and a pause still hold.

@@ -18,7 +18,9 @@ export function usePreview<Input, Effect>(
     load: (_key, options) => load(input!, options),
     everyMs: refreshMs,
   })
-  return { ...answer, isShown: answer.result !== undefined || answer.problem !== undefined }
+  // An earlier result may understate the loss by now.
+  if (answer.problem !== undefined) return { ...answer, result: undefined, isShown: true }
+  return { ...answer, isShown: answer.result !== undefined }
 }
 
 interface PreviewProps<Effect> {

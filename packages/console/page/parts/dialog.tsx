@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { Store } from '../store.js'
 import { Problem } from './notice.js'
 import { type Outcome, shortfall, showOutcome } from './outcome.js'
 import { refreshAnswers } from './use-answer.js'
@@ -16,8 +17,33 @@ interface DialogProps {
   readonly isReady?: boolean
   /** The dialog closes when this resolves, and stays to show why it rejects. */
   readonly onAction: () => Promise<Outcome>
-  readonly onClose: () => void
   readonly children: ComponentChildren
+}
+
+const opened = new Store<JSX.Element | undefined>(undefined)
+
+/**
+ * Shows a component that renders a `Dialog`. It is outside the page's content, so a refresh neither closes it nor
+ * changes its properties.
+ */
+export function openDialog(dialog: JSX.Element): void {
+  opened.set(dialog)
+}
+
+function closeDialog(): void {
+  opened.set(undefined)
+}
+
+/** The dialog stays until the user closes it, goes elsewhere, or must log in again. */
+export function OpenedDialog(): JSX.Element {
+  useEffect(() => {
+    addEventListener('hashchange', closeDialog)
+    return () => {
+      removeEventListener('hashchange', closeDialog)
+      closeDialog()
+    }
+  }, [])
+  return <>{opened.use()}</>
 }
 
 /**
@@ -25,7 +51,7 @@ interface DialogProps {
  * the outcome, and refreshes the page.
  */
 export function Dialog(props: DialogProps): JSX.Element {
-  const { title, action, isDangerous = false, isReady = true, onAction, onClose, children } = props
+  const { title, action, isDangerous = false, isReady = true, onAction, children } = props
   const dialog = useRef<HTMLDialogElement>(null)
   const [problem, setProblem] = useState<string>()
   const [isBusy, setIsBusy] = useState(false)
@@ -39,7 +65,7 @@ export function Dialog(props: DialogProps): JSX.Element {
     setProblem(undefined)
     try {
       showOutcome(await onAction())
-      if (dialog.current) onClose()
+      if (dialog.current) closeDialog()
     } catch (error) {
       const { message } = error as Error
       if (dialog.current) setProblem(message)
@@ -50,13 +76,13 @@ export function Dialog(props: DialogProps): JSX.Element {
     refreshAnswers()
   }
   return (
-    <dialog ref={dialog} aria-labelledby="dialog-title" onClose={onClose}>
+    <dialog ref={dialog} aria-labelledby="dialog-title" onClose={closeDialog}>
       <form onSubmit={(event) => void act(event)}>
         <h2 id="dialog-title">{title}</h2>
         {children}
         <Problem text={problem} />
         <footer>
-          <button type="button" onClick={onClose}>
+          <button type="button" onClick={closeDialog}>
             {props.dismissal ?? 'Cancel'}
           </button>
           <button class={isDangerous ? 'dangerous' : 'main'} disabled={!isReady || isBusy}>

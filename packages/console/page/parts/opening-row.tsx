@@ -31,6 +31,6 @@ export function OpeningRow({ onToggle, isMarked, children }: OpeningRowProps): J
 
 /** A click may also follow a link, start an action, or end the selection of a text. */
 function isForRow({ target }: MouseEvent): boolean {
-  const control = (target as Element).closest('a, button, dialog')
+  const control = (target as Element).closest('a, button')
   return control === null ? getSelection()?.type !== 'Range' : control.hasAttribute('aria-expanded')
 }

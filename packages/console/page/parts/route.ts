@@ -50,3 +50,9 @@ export function numberIn(text: string | undefined): number | undefined {
 export function changeQuery(changes: Readonly<Record<string, string | undefined>>): void {
   location.hash = linkTo(route.value.parts, { ...route.value.query, ...changes })
 }
+
+/** The same without a new entry in the browser's history. */
+export function replaceQuery(changes: Readonly<Record<string, string | undefined>>): void {
+  const hash = linkTo(route.value.parts, { ...route.value.query, ...changes })
+  location.replace(new URL(hash, location.href))
+}

@@ -6,8 +6,6 @@ import { Store } from '../store.js'
 export interface Answer<Result> {
   readonly result: Result | undefined
   readonly problem: string | undefined
-  /** The error code of the problem. */
-  readonly code: string | undefined
   readonly isLoading: boolean
   /** Asks again. */
   readonly reload: () => void
@@ -19,7 +17,7 @@ interface AnswerOptions<Result> {
   /** Asks again this often. */
   readonly everyMs?: number | undefined
   /** Asks again when this has changed, but lets a running request end first. */
-  readonly version?: string | undefined
+  readonly version?: unknown
   /** Does not ask again after an action. */
   readonly ignoresActions?: boolean
 }
@@ -97,7 +95,7 @@ export function useAnswer<Result>(
   const retryMs = failures && Math.min(retryMsMin * 2 ** failures, retryMsMax, everyMs ?? Infinity)
   const pauseMs = retryMs ?? everyMs
   useRepetition(reload, pauseMs && isLoading ? slowAnswerMs : pauseMs)
-  return { result, problem: error?.message, code: error?.code, isLoading, reload }
+  return { result, problem: error?.message, isLoading, reload }
 }
 
 /** A hidden tab rests, and catches up when it is shown. */

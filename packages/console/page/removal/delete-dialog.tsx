@@ -5,15 +5,16 @@ import { Field } from '../parts/field.js'
 import { type Outcome, done } from '../parts/outcome.js'
 import { plural, sizeText } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'
-import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
 import { useAnswer } from '../parts/use-answer.js'
+import { useDescription } from '../parts/use-description.js'
 import { cursorsMax, cursorsPathOf, loadCursors } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 
 /** Deletes a topic, and says first what goes with it. */
-export function DeleteDialog({ topic, description, onClose }: TopicDialogProps): JSX.Element {
+export function DeleteDialog({ topic }: { topic: string }): JSX.Element {
   const [name, setName] = useState('')
+  const { result: description, problem } = useDescription(topic)
   const { cursors = [] } = useAnswer(cursorsPathOf({ topic }), { load: loadCursors }).result ?? {}
   // Cursors over several topics outlive the topic.
   const count = cursors.filter((cursor) => cursor.topic === topic).length
@@ -30,11 +31,10 @@ export function DeleteDialog({ topic, description, onClose }: TopicDialogProps):
       isDangerous
       isReady={name === topic}
       onAction={remove}
-      onClose={onClose}
     >
       <p class="warning">
         This deletes the topic with{' '}
-        {description
+        {description && problem === undefined
           ? `${plural(description.count, 'event')} (${sizeText(description.bytes)})`
           : 'all its events'}
         {count > 0 && ` and the positions of ${atLeast}${plural(count, 'consumer')}`}. Its scheduled

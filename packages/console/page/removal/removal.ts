@@ -5,9 +5,8 @@ import { timeText } from '../parts/time.js'
 import type { StoredEvent, TopicDescription } from '../server/answers.js'
 import { firstEvent } from '../server/first-event.js'
 import { idText } from '../server/ids.js'
-import { pathOf } from '../server/path.js'
 import { inLogOrderAfter } from '../server/places.js'
-import { type RequestOptions, call, ignoring } from '../server/request.js'
+import { type RequestOptions, ignoring } from '../server/request.js'
 import { findHold } from './holds.js'
 
 export interface Removal {
@@ -29,15 +28,6 @@ export interface WantedRemoval {
   readonly forcedEnd?: number | undefined
   /** The time of the log. */
   readonly now: bigint
-}
-
-/** Resolves with undefined if there is no such topic. */
-export function describeTopic(
-  topic: string,
-  options: RequestOptions,
-): Promise<TopicDescription | undefined> {
-  const described = call<TopicDescription>(pathOf(['v1', 'topics', topic]), options)
-  return described.catch(ignoring('GOETHE_TOPIC_NOT_FOUND'))
 }
 
 /** Limits a removal to the events that no consumer holds. */

@@ -3,14 +3,16 @@ import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
 import { Dialog } from '../parts/dialog.js'
 import { Field } from '../parts/field.js'
+import { Problem } from '../parts/notice.js'
 import { type Outcome, done } from '../parts/outcome.js'
 import { countText, durationInWords, exactSizeText, plural, sizeText } from '../parts/quantity.js'
-import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
 import { typedAge, typedCount, typedSize } from '../parts/typed-values.js'
+import { useDescription } from '../parts/use-description.js'
 import type { Retention } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
+import { isInPostgres } from '../server/status.js'
 import { extentText } from './removal.js'
 import { type RetentionEffect, previewRetention } from './retention-preview.js'
 
@@ -27,13 +29,15 @@ const limits = [
 ] as const
 
 /** Sets the limits of a topic, and says first how many events they remove. */
-export function RetentionDialog({ topic, description, onClose }: TopicDialogProps): JSX.Element {
-  const [texts, setTexts] = useState(() =>
-    limits.map(({ name, print }) => {
-      const value = description?.retention?.[name]
-      return value === undefined ? '' : print(value)
-    }),
-  )
+export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
+  const { result: description, problem } = useDescription(topic)
+  // The server replaces all limits, so those that the user leaves alone must be the present ones.
+  const isCurrent = !may('read', topic) || (description !== undefined && problem === undefined)
+  const [typed, setTyped] = useState<{ [Name in keyof Retention]?: string }>({})
+  const texts = limits.map(({ name, print }) => {
+    const value = description?.retention?.[name]
+    return typed[name] ?? (value === undefined ? '' : print(value))
+  })
   const parsed = limits.map(({ parse }, at) => (texts[at]!.trim() ? parse(texts[at]!) : undefined))
   const isEmpty = parsed.every((one) => one === undefined)
   const isValid = parsed.every((one) => one === undefined || 'value' in one)
@@ -49,16 +53,15 @@ export function RetentionDialog({ topic, description, onClose }: TopicDialogProp
     const removal = isEmpty
       ? ''
       : ' The log removes the rest within about a minute, unless it is held.'
-    return done(`${topic} keeps ${retentionText(retention)} now.${removal}`)
+    return done(`${topic} keeps ${retentionText(retention)} now.${removal}${batchText(retention)}`)
   }
   return (
     <Dialog
       title={`Retention of ${topic}`}
       action={isEmpty ? 'Keep everything' : 'Set'}
       isDangerous={!isEmpty}
-      isReady={isEmpty || preview.isShown}
+      isReady={isCurrent && (isEmpty || preview.isShown)}
       onAction={apply}
-      onClose={onClose}
     >
       <p>
         The log removes the oldest events when one of these is exceeded. Empty means no limit. Age
@@ -73,10 +76,14 @@ export function RetentionDialog({ topic, description, onClose }: TopicDialogProp
           hint={hint}
           value={texts[at]!}
           parsed={parsed[at]}
-          onChange={(text) => setTexts((before) => before.with(at, text))}
+          onChange={(text) => setTyped((before) => ({ ...before, [name]: text }))}
         />
       ))}
-      <ActionPreview preview={preview} textOf={effectText} />
+      <Problem text={problem && `The present limits are unknown. ${problem}`} />
+      <ActionPreview
+        preview={preview}
+        textOf={(effect) => effectText(effect) + (effect.own?.count ? batchText(retention) : '')}
+      />
     </Dialog>
   )
 }
@@ -89,6 +96,12 @@ export function retentionText(retention: Retention | null): string {
     count === undefined ? [] : plural(count, 'event'),
   ].flat()
   return parts.length === 0 ? 'everything' : `at most ${parts.join(', ')}`
+}
+
+function batchText({ bytes }: Retention): string {
+  return bytes === undefined || isInPostgres.value
+    ? ''
+    : ' Events that were written together may stay until all of them exceed the size.'
 }
 
 function effectText({ own, letters }: RetentionEffect): string {

@@ -1,10 +1,11 @@
 /** Finds what a new retention would remove at once. */
 import { isSameRetention, letterRetention, letterTopicOf } from '@goethe/core/internal'
 import type { Retention, TopicDescription } from '../server/answers.js'
+import { describeTopic } from '../server/describe-topic.js'
 import { logNow } from '../server/log-time.js'
 import type { RequestOptions } from '../server/request.js'
 import { may } from '../server/rights.js'
-import { type Removal, describeTopic, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
+import { type Removal, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
 import { endOfSize } from './size-limit.js'
 
 export interface RetentionEffect {

@@ -4,16 +4,18 @@ import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
 import { Dialog } from '../parts/dialog.js'
 import { Field } from '../parts/field.js'
+import { Problem } from '../parts/notice.js'
 import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
 import { zone } from '../parts/time.js'
-import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
 import { typedPosition } from '../parts/typed-values.js'
+import { useAnswer } from '../parts/use-answer.js'
+import { useDescription } from '../parts/use-description.js'
 import { idText } from '../server/ids.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { extentText } from './removal.js'
-import { type Trim, previewTrim } from './trim-preview.js'
+import { type Trim, fixedPosition, previewTrim } from './trim-preview.js'
 
 interface Trimmed {
   readonly count: number
@@ -23,15 +25,18 @@ interface Trimmed {
 const holdAdvice = 'To remove those too, release its events on its page.'
 
 /** Removes the first events of a topic, and says first how many. */
-export function TrimDialog({ topic, description, onClose }: TopicDialogProps): JSX.Element {
+export function TrimDialog({ topic }: { topic: string }): JSX.Element {
+  const description = useDescription(topic).result
   const [text, setText] = useState('')
   const parsed = text.trim() === '' ? undefined : parseEnd(text, description?.last.sequence)
   const position = parsed && 'value' in parsed ? parsed.value : undefined
-  const preview = usePreview(position, (before, options) => previewTrim(topic, before, options))
-  const { result, isShown } = preview
+  const preview = usePreview(position, (end, options) => previewTrim(topic, end, options))
+  const { result, problem } = preview
+  const uncounted = useAnswer(problem === undefined ? undefined : position, { load: fixedPosition })
+  const before = result?.count ? endOf(result) : uncounted.result
   const trim = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'trim'])
-    const body = { before: result ? endOf(result) : position }
+    const body = { before }
     return outcomeOf(await call<Trimmed>(path, { method: 'POST', body }), result ?? undefined)
   }
   return (
@@ -39,9 +44,8 @@ export function TrimDialog({ topic, description, onClose }: TopicDialogProps): J
       title={`Trim ${topic}`}
       action="Remove"
       isDangerous
-      isReady={isShown && result !== null && result?.count !== 0}
+      isReady={before !== undefined}
       onAction={trim}
-      onClose={onClose}
     >
       <Field
         label="Remove events before"
@@ -51,6 +55,7 @@ export function TrimDialog({ topic, description, onClose }: TopicDialogProps): J
         onChange={setText}
       />
       <ActionPreview preview={preview} textOf={effectText} />
+      <Problem text={uncounted.problem} />
     </Dialog>
   )
 }

@@ -1,10 +1,13 @@
 /** Finds where a trim would stop. */
 import { isTimePosition, textOfTime, trimPositionOfText } from '@goethe/core/internal'
+import { describeTopic } from '../server/describe-topic.js'
 import { firstEvent } from '../server/first-event.js'
+import { idText } from '../server/ids.js'
+import { loadLastId } from '../server/last-id.js'
 import { logNow } from '../server/log-time.js'
 import { inLogOrderAfter } from '../server/places.js'
 import { type RequestOptions, ignoring } from '../server/request.js'
-import { type Removal, describeTopic, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
+import { type Removal, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
 
 export interface Trim extends Removal {
   /** True if events before the time stay, because they have arrived after a younger one. */
@@ -19,9 +22,7 @@ export async function previewTrim(
 ): Promise<Trim | null> {
   const [description, now] = await Promise.all([describeTopic(topic, options), logNow(options)])
   if (description === undefined) return null
-  const parsed = trimPositionOfText(before, now)
-  if ('expected' in parsed) throw new Error(`The position must be ${parsed.expected}`)
-  const { value } = parsed
+  const value = valueOf(before, now)
   if (typeof value !== 'bigint' || !isTimePosition(before)) {
     const given = typeof value === 'bigint' ? await sequenceOfId(topic, value, options) : value
     const end = given === 'end' ? Infinity : given
@@ -34,4 +35,19 @@ export async function previewTrim(
   // A server of the last release refuses this read, and has no such events.
   const found = await firstEvent(older, options).catch(ignoring('GOETHE_INVALID_ARGUMENT'))
   return { ...removal, keepsOlder: found !== undefined }
+}
+
+/** For a trim whose events cannot be counted: the same position in a form that reaches no event which arrives later. */
+export async function fixedPosition(before: string, options: RequestOptions): Promise<string> {
+  const [lastId, now] = await Promise.all([loadLastId(options), logNow(options)])
+  const value = valueOf(before, now)
+  if (typeof value === 'number') return before
+  if (value === 'end' || value > lastId) return idText(lastId + 1n)
+  return isTimePosition(before) ? textOfTime(value) : before
+}
+
+function valueOf(before: string, now: bigint): bigint | number | 'end' {
+  const parsed = trimPositionOfText(before, now)
+  if ('expected' in parsed) throw new Error(`The position must be ${parsed.expected}`)
+  return parsed.value
 }

@@ -6,12 +6,7 @@ import { call } from '../server/request.js'
 import type { ScheduledEvent } from './scheduled-event.js'
 import type { ScheduledPage } from './scheduled-page.js'
 
-interface RemoveDialogProps {
-  readonly event: ScheduledEvent
-  readonly onClose: () => void
-}
-
-export function RemoveDialog({ event, onClose }: RemoveDialogProps): JSX.Element {
+export function RemoveDialog({ event }: { event: ScheduledEvent }): JSX.Element {
   const { topic, key, recurrence } = event
   const remove = async (): Promise<Outcome> => {
     // A removal does not tell whether it has found its event.
@@ -24,7 +19,7 @@ export function RemoveDialog({ event, onClose }: RemoveDialogProps): JSX.Element
     return done(`${key} was removed from the schedule.`)
   }
   return (
-    <Dialog title="Remove the scheduled event?" action="Remove" onAction={remove} onClose={onClose}>
+    <Dialog title="Remove the scheduled event?" action="Remove" onAction={remove}>
       <p>
         The log will not append <b>{key}</b> to <b>{topic}</b>.
         {recurrence && ' This ends all its occurrences.'}

@@ -6,18 +6,13 @@ import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { type ScheduledEvent, conditionText } from './scheduled-event.js'
 
-interface RunDialogProps {
-  readonly event: ScheduledEvent
-  readonly onClose: () => void
-}
-
 const outcomes = {
   appended: 'was appended.',
   skipped: 'was skipped, because its condition found an event.',
   gone: 'was appended, replaced or removed meanwhile.',
 }
 
-export function RunDialog({ event, onClose }: RunDialogProps): JSX.Element {
+export function RunDialog({ event }: { event: ScheduledEvent }): JSX.Element {
   const { topic, key, at, position, unless, recurrence } = event
   const run = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'run-scheduled'])
@@ -28,7 +23,7 @@ export function RunDialog({ event, onClose }: RunDialogProps): JSX.Element {
     return (outcome === 'appended' ? done : shortfall)(`${key} ${outcomes[outcome]}`)
   }
   return (
-    <Dialog title="Run the scheduled event now?" action="Run" onAction={run} onClose={onClose}>
+    <Dialog title="Run the scheduled event now?" action="Run" onAction={run}>
       <p>
         The log appends <b>{key}</b> to <b>{topic}</b> now instead of at {timeText(at)}
         {unless && `, unless it has ${conditionText(event)}`}.

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { openDialog } from '../parts/dialog.js'
 import { linkTo } from '../parts/route.js'
 import { agoText, timeText } from '../parts/time.js'
 import { may } from '../server/rights.js'
@@ -10,27 +10,12 @@ import { RunDialog } from './run-dialog.js'
 import { type ScheduledEvent, conditionText, recurrenceText } from './scheduled-event.js'
 
 /** A table of scheduled events, with the dialogs that run or remove one. */
-export function ScheduledEvents({ events }: { events: readonly ScheduledEvent[] }): JSX.Element {
-  const [running, setRunning] = useState<ScheduledEvent>()
-  const [removing, setRemoving] = useState<ScheduledEvent>()
-  return (
-    <>
-      {events.length > 0 && (
-        <ScheduledTable events={events} onRun={setRunning} onRemove={setRemoving} />
-      )}
-      {running && <RunDialog event={running} onClose={() => setRunning(undefined)} />}
-      {removing && <RemoveDialog event={removing} onClose={() => setRemoving(undefined)} />}
-    </>
-  )
-}
-
-interface TableProps {
-  readonly events: readonly ScheduledEvent[]
-  readonly onRun: (event: ScheduledEvent) => void
-  readonly onRemove: (event: ScheduledEvent) => void
-}
-
-function ScheduledTable({ events, onRun, onRemove }: TableProps): JSX.Element {
+export function ScheduledEvents({
+  events,
+}: {
+  events: readonly ScheduledEvent[]
+}): JSX.Element | null {
+  if (events.length === 0) return null
   const previews = previewsOf(events)
   return (
     <table class="scheduled">
@@ -73,20 +58,10 @@ function ScheduledTable({ events, onRun, onRemove }: TableProps): JSX.Element {
             <td class="buttons">
               {may('append', event.topic) && (
                 <>
-                  <button
-                    type="button"
-                    onClick={() => {
-                      onRun(event)
-                    }}
-                  >
+                  <button type="button" onClick={() => openDialog(<RunDialog event={event} />)}>
                     Run now
                   </button>
-                  <button
-                    type="button"
-                    onClick={() => {
-                      onRemove(event)
-                    }}
-                  >
+                  <button type="button" onClick={() => openDialog(<RemoveDialog event={event} />)}>
                     Remove
                   </button>
                 </>

@@ -5,7 +5,7 @@ import { countText, plural } from '../parts/quantity.js'
 import { changeQuery } from '../parts/route.js'
 import { TimeChart } from '../parts/time-chart.js'
 import { timeText } from '../parts/time.js'
-import { useLast } from '../parts/use-last.js'
+import { useHeld } from '../parts/use-held.js'
 import type { EventFilter } from './event-filter.js'
 import { type ChartRange, useBars } from './use-bars.js'
 
@@ -20,7 +20,7 @@ export function Activity({ filter, version, ...range }: ActivityProps): JSX.Elem
   const { from, to, type, tags } = filter
   // New bars would end a drag.
   const [isDragging, setIsDragging] = useState(false)
-  const shownVersion = useLast(isDragging ? undefined : version)
+  const shownVersion = useHeld(version, isDragging)
   const { bars: buckets, problem, barMs = 0, isForcedToUtc } = useBars(range, shownVersion)
   const points = useMemo(
     () =>

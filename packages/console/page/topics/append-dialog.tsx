@@ -3,12 +3,11 @@ import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { Field } from '../parts/field.js'
 import { type Outcome, done } from '../parts/outcome.js'
-import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { appendJson } from './append-json.js'
 
-export function AppendDialog({ topic, onClose }: TopicDialogProps): JSX.Element {
+export function AppendDialog({ topic }: { topic: string }): JSX.Element {
   const [type, setType] = useState('')
   const [tags, setTags] = useState('')
   const [metadata, setMetadata] = useState('')
@@ -19,7 +18,7 @@ export function AppendDialog({ topic, onClose }: TopicDialogProps): JSX.Element 
     return done(`Appended the event to ${topic}.`)
   }
   return (
-    <Dialog title={`Append to ${topic}`} action="Append" onAction={append} onClose={onClose}>
+    <Dialog title={`Append to ${topic}`} action="Append" onAction={append}>
       <Field label="Type" hint="OrderPlaced" value={type} onChange={setType} />
       <Field label="Tags, separated by spaces" hint="order:17" value={tags} onChange={setTags} />
       <Field

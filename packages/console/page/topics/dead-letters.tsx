@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import type { Outcome } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
 import { changeQuery, numberIn, route } from '../parts/route.js'
@@ -30,7 +30,6 @@ export function DeadLetters({
   firstSequence,
   version,
 }: DeadLettersProps): JSX.Element | null {
-  const [isAsking, setIsAsking] = useState(false)
   const isDeadLetterTopic = useHasLetters(topic, version)
   const settled = useSettledLetters(isDeadLetterTopic ? topic : undefined)
   const begin = numberIn(route.use().query['letters']) ?? 1
@@ -60,24 +59,31 @@ export function DeadLetters({
     if (skipTo !== undefined) setSearch({ begin, from: skipTo })
   }, [skipTo])
   if (waiting.length === 0 && begin === 1) return null
+  const isPartial = begin > 1 || Boolean(unread)
   const replay = async (): Promise<Outcome> => {
     const consumers = waiting.map(({ origin }) => consumerOf(origin))
-    const outcome = await replayLetters(topic, consumers)
+    const outcome = await replayLetters(topic, consumers, {
+      limit: isPartial ? undefined : waiting.length,
+    })
     setBegin(1)
     return outcome
   }
+  const retryDialog = (
+    <Dialog title="Retry all?" action="Retry" onAction={replay}>
+      <p>
+        {plural(waiting.length, 'dead letter')}
+        {isPartial && ' or more'} will go back. Their consumers handle them again, with all their
+        attempts. A dead letter stays if its consumer is deleted, or if no running worker wants it.
+      </p>
+    </Dialog>
+  )
   return (
     <section aria-labelledby="dead-letters">
       <header class="title">
         <h2 id="dead-letters">Dead letters</h2>
         {may('admin', topic) && (
           <div class="actions">
-            <button
-              type="button"
-              onClick={() => {
-                setIsAsking(true)
-              }}
-            >
+            <button type="button" onClick={() => openDialog(retryDialog)}>
               Retry all
             </button>
           </div>
@@ -107,23 +113,6 @@ export function DeadLetters({
             Next
           </button>
         </nav>
-      )}
-      {isAsking && (
-        <Dialog
-          title="Retry all?"
-          action="Retry"
-          onAction={replay}
-          onClose={() => {
-            setIsAsking(false)
-          }}
-        >
-          <p>
-            {plural(waiting.length, 'dead letter')}
-            {(begin > 1 || unread) && ' or more'} will go back. Their consumers handle them again,
-            with all their attempts. A dead letter stays if its consumer is deleted, or if no
-            running worker wants it.
-          </p>
-        </Dialog>
       )}
     </section>
   )

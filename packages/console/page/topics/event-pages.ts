@@ -24,6 +24,8 @@ export interface Page {
   readonly marked?: StoredEvent | undefined
   /** Why the marked event is not at the position. */
   readonly note?: string | undefined
+  /** True if it begins where an earlier page began, and not where the address says. */
+  readonly isHeld?: true
 }
 
 /** Reads the page on one side of a boundary. Without a boundary, the page `below` is the first one. */
@@ -43,6 +45,21 @@ export async function readPage(
   return side === 'below'
     ? { found, above: boundary, below: end }
     : { found: found.toReversed(), above: end, below: boundary }
+}
+
+/** Reads a page again from its first row, so that it shows removals and redactions, and newer events stay above it. */
+export async function rereadPage(
+  read: EventRead,
+  shown: Page,
+  options: RequestOptions,
+): Promise<Page> {
+  const top = shown.found[0]!.event
+  const boundary = read.order === 'newest' ? placeAfter(top) : top
+  const [upper, page] = await Promise.all([
+    readPage(read, 'above', boundary, options, 1),
+    readPage(read, 'below', boundary, options, Math.max(shown.found.length, pageSize)),
+  ])
+  return { ...shown, ...page, above: upper.found.length > 0 ? boundary : undefined, isHeld: true }
 }
 
 /** Reads the page around a position. It marks the closest event for a time, and otherwise the next one or the last. */

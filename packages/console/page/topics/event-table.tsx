@@ -1,5 +1,5 @@
 import { Fragment, type JSX } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { OpeningRow } from '../parts/opening-row.js'
 import { linkTo } from '../parts/route.js'
 import { timeText, zone } from '../parts/time.js'
@@ -16,25 +16,12 @@ interface EventTableProps {
   readonly topic: string | undefined
   /** The id of the event that the user has gone to. */
   readonly marked?: string | undefined
-  /** Tells when a row opens, and when none is open any more. */
-  readonly onDetails?: (areOpen: boolean) => void
 }
 
 /** Events in rows; each opens to show all of it. */
-export function EventTable({
-  events,
-  caption,
-  topic,
-  marked,
-  onDetails,
-}: EventTableProps): JSX.Element {
+export function EventTable({ events, caption, topic, marked }: EventTableProps): JSX.Element {
   zone.use()
   const [open, setOpen] = useState<string>()
-  const hasDetails = events.some(({ id }) => id === open)
-  useEffect(() => {
-    onDetails?.(hasDetails)
-    return () => onDetails?.(false)
-  }, [hasDetails])
   const previews = useMemo(() => previewsOf(events), [events])
   const hasTags = events.some(({ tags }) => tags !== undefined)
   const hasLabels = hasTags || events.some(({ type }) => type !== undefined)

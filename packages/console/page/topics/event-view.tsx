@@ -1,9 +1,8 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { Problem } from '../parts/notice.js'
 import { changeQuery, route } from '../parts/route.js'
 import type { Answer } from '../parts/use-answer.js'
-import { useLast } from '../parts/use-last.js'
+import { useReading } from '../parts/use-reading.js'
 import { beginOfTime } from '../server/places.js'
 import { CopyMenu } from './copy-menu.js'
 import type { EventFilter, Period } from './event-filter.js'
@@ -15,31 +14,30 @@ import { usePage } from './use-page.js'
 interface EventViewProps {
   readonly filter: EventFilter
   readonly period: Answer<Period>
-  /** In one topic: a text that changes with its events, and the lowest id that they can have. */
-  readonly version?: string | undefined
-  readonly firstId?: bigint
+  /** A text that changes with the events. */
+  readonly version: string | undefined
+  /** True if there is no such topic, so that only the live view can have events. */
+  readonly isMissing?: boolean
 }
 
 const noPositions = { from: undefined, to: undefined, at: undefined, page: undefined }
 
 /** Events with a filter, a page at a time, or live. */
-export function EventView({ filter, period, version, firstId }: EventViewProps): JSX.Element {
+export function EventView({ filter, period, version, isMissing }: EventViewProps): JSX.Element {
   const isLive = Boolean(route.use().query['live'])
-  // New events must not push away the one that the user is reading.
-  const [hasDetails, setHasDetails] = useState(false)
-  const shownVersion = useLast(hasDetails ? undefined : version)
+  const { ref, isReading } = useReading()
   const read = period.result && {
     ...filter,
     ...period.result,
     since: period.result.since ?? beginOfTime,
   }
-  const page = usePage(isLive ? undefined : read, filter.at, shownVersion)
+  const page = usePage(isLive || isMissing ? undefined : read, filter.at, { version, isReading })
   const reload = (): void => {
     period.reload()
     page.reload()
   }
   return (
-    <section aria-label="Events">
+    <section ref={ref} aria-label="Events">
       <div class="toolbar">
         <FilterForm filter={filter} onRepeat={reload} />
         <button
@@ -53,9 +51,9 @@ export function EventView({ filter, period, version, firstId }: EventViewProps):
       </div>
       <Problem text={period.problem} />
       {isLive ? (
-        <LiveEvents key={JSON.stringify(filter)} filter={filter} firstId={firstId} />
+        <LiveEvents key={JSON.stringify(filter)} filter={filter} isReading={isReading} />
       ) : (
-        <StoredEvents filter={filter} page={page} onDetails={setHasDetails} />
+        <StoredEvents filter={filter} page={page} />
       )}
     </section>
   )

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { DeadLetterOrigin, StoredEvent } from '../server/answers.js'
@@ -17,49 +16,50 @@ interface LetterActionsProps {
 const actions = ['Retry', 'Discard'] as const
 
 /** The cell that retries or discards one dead letter. */
-export function LetterActions({ event, origin }: LetterActionsProps): JSX.Element {
-  const [asked, setAsked] = useState<(typeof actions)[number]>()
-  const name = `${origin.topic} #${origin.sequence}`
-  const settle = async (): Promise<Outcome> => {
-    const body = { id: event.id, action: asked!.toLowerCase() }
-    const path = pathOf(['v1', 'topics', event.topic, 'settle'])
-    const { settled } = await call<{ settled: boolean }>(path, { method: 'POST', body })
-    if (!settled) return shortfall(`${name} was already retried, discarded or removed.`)
-    if (asked === 'Discard') return done(`Discarded ${name}.`)
-    return outcomeForWorkers(`${name} went back.`, [consumerOf(origin)])
-  }
+export function LetterActions(props: LetterActionsProps): JSX.Element {
   return (
     <td class="buttons">
-      {may('admin', event.topic) &&
+      {may('admin', props.event.topic) &&
         actions.map((action) => (
           <button
             key={action}
             type="button"
-            onClick={() => {
-              setAsked(action)
-            }}
+            onClick={() => openDialog(<SettleDialog {...props} action={action} />)}
           >
             {action}
           </button>
         ))}
-      {asked && (
-        <Dialog
-          title={`${asked} ${name}?`}
-          action={asked}
-          isDangerous={asked === 'Discard'}
-          onAction={settle}
-          onClose={() => {
-            setAsked(undefined)
-          }}
-        >
-          <p>
-            <b>{origin.consumer}</b>{' '}
-            {asked === 'Retry'
-              ? 'handles this event again, with all its attempts.'
-              : `never gets this event back. Its copy stays in ${event.topic}.`}
-          </p>
-        </Dialog>
-      )}
     </td>
+  )
+}
+
+function SettleDialog({
+  event,
+  origin,
+  action,
+}: LetterActionsProps & { action: (typeof actions)[number] }): JSX.Element {
+  const name = `${origin.topic} #${origin.sequence}`
+  const settle = async (): Promise<Outcome> => {
+    const body = { id: event.id, action: action.toLowerCase() }
+    const path = pathOf(['v1', 'topics', event.topic, 'settle'])
+    const { settled } = await call<{ settled: boolean }>(path, { method: 'POST', body })
+    if (!settled) return shortfall(`${name} was already retried, discarded or removed.`)
+    if (action === 'Discard') return done(`Discarded ${name}.`)
+    return outcomeForWorkers(`${name} went back.`, [consumerOf(origin)])
+  }
+  return (
+    <Dialog
+      title={`${action} ${name}?`}
+      action={action}
+      isDangerous={action === 'Discard'}
+      onAction={settle}
+    >
+      <p>
+        <b>{origin.consumer}</b>{' '}
+        {action === 'Retry'
+          ? 'handles this event again, with all its attempts.'
+          : `never gets this event back. Its copy stays in ${event.topic}.`}
+      </p>
+    </Dialog>
   )
 }

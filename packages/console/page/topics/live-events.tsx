@@ -1,17 +1,22 @@
 import type { JSX } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { Empty, Problem } from '../parts/notice.js'
 import { plural } from '../parts/quantity.js'
+import { useHeld } from '../parts/use-held.js'
+import { heldBackText } from '../parts/use-reading.js'
 import type { StoredEvent } from '../server/answers.js'
 import { follow } from '../server/follow.js'
 import { type EventFilter, eventsPath, livePath } from './event-filter.js'
 import { EventTable } from './event-table.js'
+import { useCurrentEvents } from './use-current-events.js'
+import { useRemovals } from './use-removals.js'
 
 /** The newest events stay in the page; older ones are in the log. */
 const eventsMax = 200
 
 /** The table changes at most this often, however many events arrive. */
 const drawMs = 250
+const removalsMs = 2000
 
 /** What has arrived since the view began. */
 interface Arrivals {
@@ -27,35 +32,35 @@ const nothing: Arrivals = { events: [], count: 0, gaps: 0 }
 interface LiveEventsProps {
   /** It must not change. */
   readonly filter: EventFilter
-  /** A trim or a deletion has removed the events before this id. */
-  readonly firstId?: bigint | undefined
+  readonly isReading: boolean
 }
 
-/** New events as they arrive. While it is paused, the table stands still. */
-export function LiveEvents({ filter, firstId = 0n }: LiveEventsProps): JSX.Element {
+/** New events as they arrive. While it is paused or being read, the table gets none. */
+export function LiveEvents({ filter, isReading }: LiveEventsProps): JSX.Element {
   const { arrivals, problem } = useArrivals(filter)
-  const [pausedAt, setPausedAt] = useState<Arrivals>()
-  const shown = pausedAt ?? arrivals
-  const events = useMemo(
-    () => shown.events.filter(({ id }) => BigInt(id) >= firstId),
-    [shown, firstId],
+  const [isPaused, setIsPaused] = useState(false)
+  const isHeld = isPaused || isReading
+  const shown = useHeld(arrivals, isHeld)
+  // A removal may also have reached the events that were held back.
+  const events = useCurrentEvents(
+    filter,
+    shown.events,
+    `${useRemovals(filter, removalsMs)} ${isHeld}`,
   )
   const countSince = ({ count, gaps }: Arrivals, more: string): string =>
     `${arrivals.gaps > gaps ? more : ''}${plural(arrivals.count - count, 'new event')}`
   return (
     <>
       <div class="toolbar">
-        <button
-          type="button"
-          aria-pressed={pausedAt !== undefined}
-          onClick={() => setPausedAt(pausedAt ? undefined : arrivals)}
-        >
+        <button type="button" aria-pressed={isPaused} onClick={() => setIsPaused(!isPaused)}>
           Pause
         </button>
         <span role="status">
-          {pausedAt
-            ? `${countSince(pausedAt, 'More than ')} since the pause`
-            : 'Following new events'}
+          {isPaused
+            ? `${countSince(shown, 'More than ')} since the pause`
+            : shown === arrivals
+              ? 'Following new events'
+              : heldBackText}
         </span>
       </div>
       <Problem text={problem} />

@@ -1,5 +1,5 @@
 import { type Outcome, shortfall } from '../parts/outcome.js'
-import { plural } from '../parts/quantity.js'
+import { countText, plural } from '../parts/quantity.js'
 import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { CursorName } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
@@ -10,19 +10,33 @@ interface Replayed {
   readonly refused?: { readonly count: number; readonly reason: string }
 }
 
+interface WantedLetters {
+  readonly consumer?: string
+  readonly consumerTopics?: string
+  /** The number that the dialog has announced, if it knows it. */
+  readonly limit: number | undefined
+}
+
 /** Gives the dead letters of a topic back: all, or only those of one consumer. `consumers` are known to have some. */
 export async function replayLetters(
   topic: string,
   consumers: readonly CursorName[],
-  only: { consumer?: string; consumerTopics?: string } = {},
+  wanted: WantedLetters,
 ): Promise<Outcome> {
   const path = pathOf(['v1', 'topics', topic, 'replay'])
-  const { count, refused } = await call<Replayed>(path, { method: 'POST', body: only })
+  const { count, refused } = await call<Replayed>(path, { method: 'POST', body: wanted })
   const text = `${plural(count, 'dead letter')} went back.`
   if (refused)
     return shortfall(`${text} ${plural(refused.count, 'dead letter')} did not. ${refused.reason}.`)
-  if (count > 0) return outcomeForWorkers(text, consumers)
-  return shortfall(
-    'No dead letter went back. They were retried, discarded or removed meanwhile, or you lack the permission admin for the topics of their consumers.',
-  )
+  const { limit = 1 } = wanted
+  if (count >= limit) return outcomeForWorkers(text, consumers)
+  const elsewhere =
+    wanted.consumer === undefined
+      ? 'belong to consumers for whose topics you lack the permission admin'
+      : 'are in another dead-letter topic'
+  const share =
+    count === 0
+      ? 'No dead letter went back. They'
+      : `${countText(count)} of ${plural(limit, 'dead letter')} went back. The others`
+  return shortfall(`${share} ${elsewhere}, or were retried, discarded or removed meanwhile.`)
 }

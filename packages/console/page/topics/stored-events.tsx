@@ -11,7 +11,6 @@ import { turnTo } from './use-page.js'
 interface StoredEventsProps {
   readonly filter: EventFilter
   readonly page: Answer<Page>
-  readonly onDetails: (areOpen: boolean) => void
 }
 
 const titles = {
@@ -20,7 +19,7 @@ const titles = {
 }
 
 /** One page of events, between the buttons that lead to its neighbours. */
-export function StoredEvents({ filter, page, onDetails }: StoredEventsProps): JSX.Element {
+export function StoredEvents({ filter, page }: StoredEventsProps): JSX.Element {
   const { result, problem, isLoading } = page
   const events = useMemo(() => rowsOf(result?.found ?? []), [result])
   const pager = (side: Side): JSX.Element | false =>
@@ -47,7 +46,6 @@ export function StoredEvents({ filter, page, onDetails }: StoredEventsProps): JS
           caption="Events"
           topic={filter.topic}
           marked={result.marked?.id}
-          onDetails={onDetails}
         />
       )}
       {pager('below')}

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import type { TopicDialogProps } from '../parts/topic-dialog-props.js'
+import { openDialog } from '../parts/dialog.js'
 import { DeleteDialog } from '../removal/delete-dialog.js'
 import { RetentionDialog } from '../removal/retention-dialog.js'
 import { TrimDialog } from '../removal/trim-dialog.js'
@@ -15,31 +14,15 @@ const actions = [
 ] as const
 
 /** What the user may do with a topic. */
-export function TopicActions(props: Omit<TopicDialogProps, 'onClose'>): JSX.Element {
-  const [open, setOpen] = useState<string>()
-  const allowed = actions.filter(({ right }) => may(right, props.topic))
-  const Shown = allowed.find(({ name }) => name === open)?.Dialog
+export function TopicActions({ topic }: { topic: string }): JSX.Element {
+  const allowed = actions.filter(({ right }) => may(right, topic))
   return (
     <div class="actions">
-      {allowed.map(({ name }) => (
-        <button
-          key={name}
-          type="button"
-          onClick={() => {
-            setOpen(name)
-          }}
-        >
+      {allowed.map(({ name, Dialog }) => (
+        <button key={name} type="button" onClick={() => openDialog(<Dialog topic={topic} />)}>
           {name}
         </button>
       ))}
-      {Shown && (
-        <Shown
-          {...props}
-          onClose={() => {
-            setOpen(undefined)
-          }}
-        />
-      )}
     </div>
   )
 }

@@ -7,6 +7,8 @@ import { SearchField } from '../parts/search-field.js'
 import { SparkLine } from '../parts/spark-line.js'
 import { agoText, timeText, zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
+import { useHeld } from '../parts/use-held.js'
+import { useVisibility } from '../parts/use-visibility.js'
 import type { Bucket, TopicDescription } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
@@ -79,7 +81,7 @@ export function TopicList({ notice }: { notice: JSX.Element }): JSX.Element {
           </thead>
           <tbody>
             {shown.map((topic) => (
-              <TopicRow key={topic} topic={topic} />
+              <TopicRow key={topic} topic={topic} list={all.result} />
             ))}
           </tbody>
         </table>
@@ -98,17 +100,19 @@ const barCount = 24
 /** The widest bucket that the server counts. */
 const bucketMsMax = 366 * 86_400_000
 
-function TopicRow({ topic }: { topic: string }): JSX.Element {
+/** A row on the screen asks again with each new `list`. So the others cost nothing, and neither does an outage. */
+function TopicRow({ topic, list }: { topic: string; list: Names | undefined }): JSX.Element {
   zone.use()
+  const { ref, isVisible } = useVisibility()
   // Somebody who only consumes a topic sees its name, but cannot read it.
   const isReadable = may('read', topic)
   const { result } = useAnswer<TopicDescription>(
     isReadable ? pathOf(['v1', 'topics', topic]) : undefined,
-    refresh,
+    { version: useHeld(list, !isVisible) },
   )
   const last = result?.last
   return (
-    <tr>
+    <tr ref={ref}>
       <th scope="row">
         <a href={linkTo(['topics', topic])}>{topic}</a>
       </th>

@@ -4,10 +4,8 @@ import { Empty, Problem } from '../parts/notice.js'
 import { countText, sizeText } from '../parts/quantity.js'
 import { linkTo, route } from '../parts/route.js'
 import { timeText, zone } from '../parts/time.js'
-import { useAnswer } from '../parts/use-answer.js'
+import { useDescription } from '../parts/use-description.js'
 import { retentionText } from '../removal/retention-dialog.js'
-import type { TopicDescription } from '../server/answers.js'
-import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
 import { Activity } from './activity.js'
 import { DeadLetters } from './dead-letters.js'
@@ -30,16 +28,11 @@ export function TopicPage({ topic, Cursors }: TopicPageProps): JSX.Element {
   const { query } = route.use()
   zone.use()
   const isReadable = may('read', topic)
-  const { result, problem, code } = useAnswer<TopicDescription>(
-    isReadable ? pathOf(['v1', 'topics', topic]) : undefined,
-    { everyMs: query['live'] ? liveRefreshMs : refreshMs },
-  )
+  const { result, problem } = useDescription(topic, query['live'] ? liveRefreshMs : refreshMs)
   const filter = filterOf({ topic }, query)
   const period = usePeriod(filter)
   const [first, last] = [result?.first, result?.last]
   const version = versionOf(result)
-  // A dialog begins with the topic's description, so it waits for that.
-  const isAnswered = !isReadable || (result ?? problem) !== undefined
   return (
     <main>
       <nav aria-label="Place">
@@ -47,18 +40,17 @@ export function TopicPage({ topic, Cursors }: TopicPageProps): JSX.Element {
       </nav>
       <header class="title">
         <h1>{topic}</h1>
-        {isAnswered && <TopicActions topic={topic} description={result} />}
+        <TopicActions topic={topic} />
       </header>
-      {code === 'GOETHE_TOPIC_NOT_FOUND' ? (
+      <Problem text={problem} />
+      {result === null && (
         <Empty>
           No event is stored under this name. The first one creates the topic.{' '}
           <a href={linkTo(['scheduled'], { topic })}>Show its scheduled events</a>
         </Empty>
-      ) : (
-        <Problem text={problem} />
       )}
       {!isReadable && <Empty>You may not read the events of this topic.</Empty>}
-      {result !== undefined && (
+      {result && (
         <dl class="facts">
           <Fact name="Events">{countText(result.count)}</Fact>
           <Fact name="Size">{sizeText(result.bytes)}</Fact>
@@ -72,13 +64,8 @@ export function TopicPage({ topic, Cursors }: TopicPageProps): JSX.Element {
         <Activity filter={filter} topic={topic} version={version} {...period.result} />
       )}
       {first && <DeadLetters topic={topic} firstSequence={first.sequence} version={version} />}
-      {last && (
-        <EventView
-          filter={filter}
-          period={period}
-          version={version}
-          firstId={first ? BigInt(first.id) : BigInt(last.id) + 1n}
-        />
+      {result !== undefined && (
+        <EventView filter={filter} period={period} version={version} isMissing={result === null} />
       )}
     </main>
   )

@@ -1,9 +1,10 @@
-import { changeQuery, route } from '../parts/route.js'
+import { useEffect, useRef } from 'preact/hooks'
+import { changeQuery, replaceQuery, route } from '../parts/route.js'
 import { type Answer, useAnswer } from '../parts/use-answer.js'
 import type { Place } from '../server/places.js'
 import type { RequestOptions } from '../server/request.js'
 import type { EventRead } from './event-filter.js'
-import { type Page, type Side, readPage, readPageAt } from './event-pages.js'
+import { type Page, type Side, readPage, readPageAt, rereadPage } from './event-pages.js'
 
 interface Turn {
   readonly side: Side
@@ -14,13 +15,30 @@ interface Turn {
 export function usePage(
   read: EventRead | undefined,
   at: string | undefined,
-  version: string | undefined,
+  { version, isReading }: { version: string | undefined; isReading: boolean },
 ): Answer<Page> {
   const turn = turnOf(route.use().query['page'])
-  return useAnswer(read && JSON.stringify([read, at, turn]), {
-    load: (_key, options) => loadPage(read!, at, turn, options),
+  const beingRead = useRef<Page | undefined>(undefined)
+  const answer = useAnswer(read && JSON.stringify([read, at, turn]), {
+    async load(_key, options) {
+      // The user may begin to read during this request.
+      const page = await loadPage(read!, at, turn, options)
+      return beingRead.current?.found[0] ? rereadPage(read!, beingRead.current, options) : page
+    },
     version,
   })
+  const { result, reload } = answer
+  beingRead.current = isReading ? result : undefined
+  useEffect(() => {
+    if (result?.isHeld && !isReading) reload()
+  }, [result, isReading])
+  // Only without a boundary does the first page follow new events.
+  const isFirst =
+    at === undefined && turn?.side === 'above' && result !== undefined && !result.above
+  useEffect(() => {
+    if (isFirst) replaceQuery({ page: undefined })
+  }, [isFirst])
+  return isFirst ? { ...answer, result: undefined, isLoading: true } : answer
 }
 
 /** Puts the page on one side of a boundary into the address. */

@@ -1,7 +1,7 @@
 import type { RunStatus } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import { Problem } from '../parts/notice.js'
 import { type Outcome, shortfall } from '../parts/outcome.js'
 import { countText, plural } from '../parts/quantity.js'
@@ -19,7 +19,6 @@ interface DialogProps {
   readonly topic: string
   readonly workflow: string
   readonly tag: string | undefined
-  readonly onClose: () => void
 }
 
 interface FailedRuns {
@@ -37,7 +36,6 @@ const namedOperationsMax = 10
 
 /** A button for each workflow among the runs. */
 export function RetryAll({ topic, tag, runs }: RetryAllProps): JSX.Element {
-  const [asked, setAsked] = useState<string>()
   const workflows = new Set(
     runs.flatMap(({ workflow, parent, isUndone, isUndoing }) =>
       (parent && !isUndoing) || isUndone ? [] : (workflow ?? []),
@@ -49,28 +47,18 @@ export function RetryAll({ topic, tag, runs }: RetryAllProps): JSX.Element {
         <button
           key={workflow}
           type="button"
-          onClick={() => {
-            setAsked(workflow)
-          }}
+          onClick={() => openDialog(<RetryAllDialog topic={topic} workflow={workflow} tag={tag} />)}
         >
           Retry all of {workflow}
         </button>
       ))}
-      {asked !== undefined && (
-        <RetryAllDialog
-          topic={topic}
-          workflow={asked}
-          tag={tag}
-          onClose={() => setAsked(undefined)}
-        />
-      )}
     </div>
   )
 }
 
 /** It lists the runs first, so that one which fails again is not retried twice. */
 function RetryAllDialog(props: DialogProps): JSX.Element {
-  const { topic, workflow, onClose } = props
+  const { topic, workflow } = props
   const [progress, setProgress] = useState({ tried: 0, retried: 0 })
   const { result, problem } = useAnswer(workflow, {
     load: (_, { signal }) => failedRuns(props, signal),
@@ -99,7 +87,6 @@ function RetryAllDialog(props: DialogProps): JSX.Element {
       action={result ? `Retry ${plural(ids.length, 'run')}` : 'Searching…'}
       isReady={ids.length > 0}
       onAction={retry}
-      onClose={onClose}
     >
       <p>A worker continues each run at the operation that failed. All other results stay.</p>
       {cleaned > 0 && (

@@ -1,7 +1,7 @@
 import type { RunDescription } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
+import { Dialog, openDialog } from '../parts/dialog.js'
 import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { may } from '../server/rights.js'
 import { Aftermath } from './failure.js'
@@ -12,17 +12,12 @@ interface RunActionsProps {
   readonly run: RunDescription
 }
 
-interface ActionDialogProps extends RunActionsProps {
-  readonly onClose: () => void
-}
-
 /** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both. */
 export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
-  const [asked, setAsked] = useState<'Cancel' | 'Retry'>()
   const canRetry =
     run.state === 'failed' && run.workflow !== undefined && !run.isErased && !run.isUndone
   const action = run.endedAt === undefined ? 'Cancel' : canRetry ? 'Retry' : undefined
-  const close = (): void => setAsked(undefined)
+  const ask = (Asking: typeof CancelDialog) => () => openDialog(<Asking topic={topic} run={run} />)
   if (action && !may('append', topic)) {
     return (
       <span class="quiet">
@@ -36,31 +31,21 @@ export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
         <button
           type="button"
           class={action === 'Cancel' ? 'dangerous' : 'main'}
-          onClick={() => {
-            setAsked(action)
-          }}
+          onClick={ask(action === 'Cancel' ? CancelDialog : RetryDialog)}
         >
           {action}
         </button>
       )}
       {run.error?.name === 'Stopped' && !run.isUndoing && (
-        <button
-          type="button"
-          class="dangerous"
-          onClick={() => {
-            setAsked('Cancel')
-          }}
-        >
+        <button type="button" class="dangerous" onClick={ask(CancelDialog)}>
           Cancel
         </button>
       )}
-      {asked === 'Cancel' && <CancelDialog topic={topic} run={run} onClose={close} />}
-      {asked === 'Retry' && <RetryDialog topic={topic} run={run} onClose={close} />}
     </div>
   )
 }
 
-function CancelDialog({ topic, run: { id }, onClose }: ActionDialogProps): JSX.Element {
+function CancelDialog({ topic, run: { id } }: RunActionsProps): JSX.Element {
   const [force, setForce] = useState(false)
   const cancel = async (): Promise<Outcome> => {
     if (!(await (await runsOf(topic)).cancel(id, { force })))
@@ -76,7 +61,6 @@ function CancelDialog({ topic, run: { id }, onClose }: ActionDialogProps): JSX.E
       dismissal="Keep it"
       isDangerous
       onAction={cancel}
-      onClose={onClose}
     >
       <p>
         A worker aborts the steps, waits and children of <b class="name">{id}</b>, and lets its
@@ -97,7 +81,7 @@ function CancelDialog({ topic, run: { id }, onClose }: ActionDialogProps): JSX.E
   )
 }
 
-function RetryDialog({ topic, run, onClose }: ActionDialogProps): JSX.Element {
+function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
   const { id, parent, error } = run
   // A parent cannot skip the undo of its child, so its error names no operation.
   const mayForce =
@@ -112,7 +96,7 @@ function RetryDialog({ topic, run, onClose }: ActionDialogProps): JSX.Element {
       ? outcomeForRuns(`Retried ${id}.`, topic)
       : shortfall('Somebody has retried the run meanwhile.')
   return (
-    <Dialog title="Retry the run?" action="Retry" onAction={retry} onClose={onClose}>
+    <Dialog title="Retry the run?" action="Retry" onAction={retry}>
       <p>
         A worker continues <b class="name">{id}</b> at the operation that failed. All other results
         stay.
