@@ -72,8 +72,8 @@ export const mutants: Mutant[] = [
     name: 'the day number of a spreadsheet becomes a time in 1970',
     promise: 'Input is not taken for something else',
     file: 'packages/input/src/times/field-time.ts',
-    before: 'if (whole.length <= earlyLengthMax) return otherMeaningOf(`${whole}.${fraction}`)',
-    after: 'if (whole.length <= earlyLengthMax) return undefined',
+    before: 'if (other !== undefined) return other',
+    after: 'if (other !== undefined) return undefined',
     tests: ['packages/input/src/events/field-time.test.ts'],
   },
 ]

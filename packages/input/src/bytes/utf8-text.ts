@@ -32,7 +32,7 @@ export async function* utf8TextOf(
     } catch (cause) {
       const place = lines > 0 ? ` after line ${lines}` : ''
       throw new InputError(`${name} is not valid ${decoder.encoding.toUpperCase()}${place}`, {
-        advice: `Pass the right encoding, such as --encoding windows-1252. ${bytesAdvice}`,
+        advice: `Pass the right encoding, such as --encoding windows-1252 for Western European text, or correct the damaged bytes. ${bytesAdvice}`,
         cause,
       })
     }
@@ -45,11 +45,13 @@ export async function* utf8TextOf(
   decode()
 }
 
-/** A wider encoding is often valid in a narrower one, which would store a zero beside each letter. */
+/** A wider encoding is often valid in a narrower one, and UTF-16 in the other byte order. The zeros beside ASCII show both. */
 function refuseZeros(start: Uint8Array, encoding: string, name: string): void {
   const first = Buffer.from(start.subarray(0, 4))
-  const isUtf32 = first.includes('\0\0')
-  if (!isUtf32 && (!first.includes(0) || encoding.startsWith('utf-16'))) return
+  const isUtf32 = first.indexOf('\0\0') % 2 === 0
+  const high = encoding === 'utf-16le' ? 1 : 0
+  const isSwapped = first.every((byte, at) => (at % 2 === high ? byte < 0x80 : byte === 0))
+  if (!first.includes(0) || (!isUtf32 && !isSwapped && encoding.startsWith('utf-16'))) return
   const [kind, advice] = isUtf32
     ? ['UTF-32', 'Convert it first: `iconv -f UTF-32 -t UTF-8 FILE | goethe …`']
     : ['UTF-16', `Pass --encoding ${first.indexOf(0) % 2 === 0 ? 'utf-16be' : 'utf-16le'}`]

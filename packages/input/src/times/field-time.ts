@@ -46,6 +46,8 @@ export class FieldTimes {
   readonly #localTimes: LocalTimes | undefined
   /** The numbers of digits that UNIX times have had. All times before March 1973 count as 8. */
   readonly #unixLengths = new Set<number>()
+  /** The name that the input has had for each offset of the zone. */
+  readonly #zoneNames = new Map<number, string>()
   #hasTimes = false
 
   /** `onEarly` gets the first UNIX time before March 1973, as a simulation has them. Throws for a wrong format or zone. */
@@ -94,6 +96,11 @@ export class FieldTimes {
       return `Export the times as dates, or with all their digits. If the number is exact, pass --time-format ${unixCountOf(digits).name}`
     }
     const parts = this.#partsOf(text)
+    const interval = intervalIn(text)
+    if (interval === 'sure' || (interval === 'likely' && !hasTimes)) {
+      const asOffset = interval === 'likely' && formatsAdvice(text, true)
+      return `Remove the end of each interval${asOffset ? `. If it is an offset, pass ${asOffset}` : ''}`
+    }
     const wall = parts && timeOfParts(parts)
     if (wall !== undefined && 'value' in wall) {
       const name = parts!.zoneName
@@ -102,7 +109,7 @@ export class FieldTimes {
           ? `Pass ${zonesNeededFor(name)
               .map((zone) => `--time-zone ${zone}`)
               .join(' or ')}`
-          : `Correct --time-zone. If the input uses ${name} for any local time, write it into --time-format in place of %Z`
+          : `Correct --time-zone, or import each zone by itself. If the input uses ${name} for any local time, write it into --time-format in place of %Z`
       }
       if (this.#localTimes?.isRepeated(wall.value)) return this.#localTimes.adviceOnOrder
       return 'An id cannot hold this time. Remove such rows, or leave out --time-field: the events then get the present time'
@@ -132,6 +139,10 @@ export class FieldTimes {
     if (parts === undefined && this.#format !== undefined) {
       return { expected: `a date in the form '${this.#format.text}'` }
     }
+    const interval = (parts?.offsetMinutes ?? 0) < 0 && parts!.second === 0 && intervalIn(text)
+    if (interval === 'sure' || (interval === 'likely' && !this.#hasTimes && !this.#format)) {
+      return { expected: 'a single time, not an interval' }
+    }
     const written = parts === undefined ? this.#ofNumber(text) : timeOfParts(parts)
     if ('expected' in written) return written
     let time = written.value
@@ -148,7 +159,7 @@ export class FieldTimes {
     return withinRange(isLocal ? zone.timeOf(time, topic) : { value: zone.follow(time, topic) })
   }
 
-  /** The zone of the options chooses among the meanings of a name. For an unknown name, it decides alone. */
+  /** The zone of the options chooses among the meanings of a name. For an unknown name, it decides alone, unless the input has shown other names for it. */
   #offsetMsOf(name: string, local: bigint): ParsedText<number | undefined> {
     const offsetsMs = offsetsMsOfName(name)
     const zone = this.#localTimes
@@ -156,9 +167,19 @@ export class FieldTimes {
       if (offsetsMs.length === 1) return { value: offsetsMs[0] }
       return { expected: `a time with a known offset, which ${name} does not tell` }
     }
-    const value = offsetsMs.find((offsetMs) => zone.hasOffset(local, offsetMs))
-    if (value !== undefined || offsetsMs.length === 0) return { value }
-    return { expected: `a time of the zone in --time-zone, whose clocks did not show ${name} then` }
+    const shown = zone.offsetsMsAt(local)
+    const value = offsetsMs.find((offsetMs) => shown.includes(offsetMs))
+    if (value === undefined && offsetsMs.length > 0) {
+      return {
+        expected: `a time of the zone in --time-zone, whose clocks did not show ${name} then`,
+      }
+    }
+    for (const [offsetMs, other] of value === undefined ? this.#zoneNames : []) {
+      if (other === name || (offsetMs !== shown[0] && offsetsMsOfName(other).length === 0)) continue
+      return { expected: `a time of the zone in --time-zone, which an earlier row calls ${other}` }
+    }
+    if (shown.length > 0) this.#zoneNames.set(value ?? shown[0]!, name)
+    return { value }
   }
 
   #ofNumber(text: string): ParsedText<bigint> {
@@ -188,9 +209,10 @@ export class FieldTimes {
 function refuseIgnoredZone(format: TimeFormat | undefined): void {
   if (format?.ignoredZone === undefined) return
   const { text, ignoredZone } = format
+  const isPlace = ignoredZone.includes('/')
   const isOffset = /^[+-]/.test(ignoredZone)
-  const better = `--time-format '${text.replace(ignoredZone, isOffset ? '%z' : '%Z')}'`
-  const zones = isOffset ? [] : zonesNeededFor(ignoredZone)
+  const better = `--time-format '${isPlace ? text : text.replace(ignoredZone, isOffset ? '%z' : '%Z')}'`
+  const zones = isPlace ? [ignoredZone] : isOffset ? [] : zonesNeededFor(ignoredZone)
   const choices =
     zones.length === 0 ? [better] : zones.map((zone) => `${better} --time-zone ${zone}`)
   throw new InputError(
@@ -200,6 +222,15 @@ function refuseIgnoredZone(format: TimeFormat | undefined): void {
       fault: 'options',
     },
   )
+}
+
+/** `18:30-18:45` is an interval, because no zone has that offset. `08:00-09:00` is likely to be one, because it is short. */
+function intervalIn(text: string): 'sure' | 'likely' | undefined {
+  const [, ...numbers] = /(?<![T\d:])(\d\d?):(\d\d) ?-(\d\d):?(\d\d)(?!\d)/.exec(text) ?? []
+  if (numbers.length === 0) return undefined
+  const [start, end] = [0, 2].map((at) => Number(numbers[at]) * 60 + Number(numbers[at + 1]))
+  if (end! > 12 * 60 || end! % 30 !== 0) return 'sure'
+  return end! > start! && end! - start! <= 60 ? 'likely' : undefined
 }
 
 /** A number below 100 million is a UNIX time before March 1973. */
@@ -214,7 +245,8 @@ function calendarMeaningOf({ whole, fraction }: Digits): string | undefined {
 /** Says what the first number of its size should be, if it may be no UNIX time. */
 function doubtAbout(digits: Digits): string | undefined {
   const { whole, fraction, mayBeRounded } = digits
-  if (whole.length <= earlyLengthMax) return otherMeaningOf(`${whole}.${fraction}`)
+  const other = whole.length <= earlyLengthMax ? otherMeaningOf(`${whole}.${fraction}`) : undefined
+  if (other !== undefined) return other
   if (mayBeRounded)
     return 'a number with all its digits, which one with this exponent has probably lost'
   return hasOtherReading(digits) ? 'a time with only one meaning' : undefined

@@ -104,9 +104,9 @@ export class LocalTimes {
     return local >= 0n && local < 2n ** 64n && this.#fittingOffsetsMs(localMs).length === 2
   }
 
-  /** Whether the clocks show this time with that offset. */
-  hasOffset(local: bigint, offsetMs: number): boolean {
-    return this.#fittingOffsetsMs(Number(local / 1_000_000n)).includes(offsetMs)
+  /** The offsets with which the clocks show this time. */
+  offsetsMsAt(local: bigint): number[] {
+    return this.#fittingOffsetsMs(Number(local / 1_000_000n))
   }
 
   /** Takes the time of a row that needs no decision, and returns it. */

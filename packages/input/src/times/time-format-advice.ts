@@ -2,7 +2,13 @@
 import { timeOfParts } from '@goethe/core/internal'
 import { InputError } from '../input-error.js'
 import { type Digits, digitsOf, otherCountsOf, timeOfCount, unixCountOf } from './number-times.js'
-import { TimeFormat, type WrittenDate, monthPattern, weekdayPattern } from './time-format.js'
+import {
+  TimeFormat,
+  type WrittenDate,
+  monthPattern,
+  offsetPattern,
+  weekdayPattern,
+} from './time-format.js'
 import { zoneNameInFormat, zonesNeededFor } from './zone-names.js'
 
 /** The usual orders of a date's numbers. Further numbers are the time of day. */
@@ -12,17 +18,20 @@ const orders = ['dmyHMS', 'mdyHMS', 'ymdHMS', 'my']
 const compactDates = ['%Y%m%d', '%d%m%Y', '%m%d%Y', '%y%m%d', '%d%m%y', '%m%d%y', '%Y%m']
 const compactTimes = ['%Y%m%d%H%M', '%Y%m%d%H%M%S']
 
-/** With 12 or 15 digits, these dates are also UNIX times of the last century. */
-const loggerFormats = ['%y%m%d', '%d%m%y', '%m%d%y'].flatMap((day) => [
-  new TimeFormat(`${day}%H%M%S`),
-  new TimeFormat(`${day}%H%M%S%f`),
-])
+/** By their number of digits, the dates that are also UNIX times of the last century. */
+const shortDates = ['%y%m%d', '%d%m%y', '%m%d%y']
+const numberLikeFormats: Readonly<Record<number, readonly string[]>> = {
+  6: shortDates,
+  7: ['%Y%j'],
+  12: shortDates.map((day) => `${day}%H%M%S`),
+  15: shortDates.map((day) => `${day}%H%M%S%f`),
+}
 
 const clock = /(?<!\d)\d\d?:\d\d?(:\d\d?(?:([.,:])\d+)?)?(?:( ?)[ap]m\b)?/i
-const offset = /(?<=%[MSfp] ?(?:UTC|GMT)?)(?:Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?=[ \]]|$)/
+const offset = new RegExp(String.raw`(?<=%[MSfp] ?\(?)(?:${offsetPattern})(?=[ \])]|$)`)
 
 /** Other words may be the names of months in another language, which a format must not take as fixed text. */
-const understood = /^(?:%\w|[ ,./:_T[\]年月日時时分秒년월일-]|\b(?:at|Uhr|UTC|GMT)\b|\(%Z\))+$/
+const understood = /^(?:%\w|[ ,./:_T[\]年月日時时分秒년월일-]|\b(?:at|Uhr|UTC|GMT)\b|\(%[Zz]\))+$/
 
 /** Returns the options that fit a date, each with its meaning. Returns undefined if it finds none. */
 export function formatsAdvice(date: string, hasZone: boolean): string | undefined {
@@ -40,18 +49,17 @@ export function formatsAdvice(date: string, hasZone: boolean): string | undefine
     )
   })
   const digits = digitsOf(date)
-  if (digits !== undefined && digits.whole.length > 8) choices.push(...countsAdvice(digits))
+  if (digits !== undefined && (digits.whole.length > 8 || hasOtherReading(digits)))
+    choices.push(...countsAdvice(digits))
   return choices.length === 0 ? undefined : choices.join(', or ')
 }
 
 /** Whether a number is as likely to be a date without separators, or another count, as a UNIX time. */
 export function hasOtherReading(digits: Digits): boolean {
   if (digits.whole.length === 18) return otherCountsOf(digits).length > 0
-  return loggerFormatsOf(digits.whole).some((format) => isValid(format.partsOf(digits.whole)))
-}
-
-function loggerFormatsOf(digits: string): TimeFormat[] {
-  return digits.length === 12 || digits.length === 15 ? loggerFormats : []
+  const { whole, fraction } = digits
+  if (whole.length < 12 && fraction !== '') return false
+  return numberLikeFormats[whole.length]?.some((format) => partsOf(whole, format)) ?? false
 }
 
 function countsAdvice(digits: Digits): string[] {
@@ -71,9 +79,9 @@ function candidatesFor(date: string): string[] {
     .replace(offset, '%z')
     .replace(zoneNameInFormat, '%Z')
   if (/\d{6}/.test(outline)) {
-    const ofLoggers = loggerFormatsOf(/\d+/.exec(outline)![0]).map(({ text }) => text)
+    const numberLike = numberLikeFormats[/\d+/.exec(outline)![0].length] ?? []
     const withMilliseconds = /\d{17}/.test(outline) ? ['%Y%m%d%H%M%S%f'] : []
-    return [...compactDates, ...compactTimes, ...withMilliseconds, ...ofLoggers].map((format) =>
+    return [...compactDates, ...compactTimes, ...withMilliseconds, ...numberLike].map((format) =>
       outline
         .replace(/\d+/, format)
         .replace(/\d{6}/, '%H%M%S')
@@ -103,17 +111,12 @@ function formatOfClock(_: string, seconds?: string, point?: string, beforeHalf?:
 function partsOf(date: string, format: string): WrittenDate | undefined {
   try {
     const parts = new TimeFormat(format).partsOf(date)
-    return isValid(parts) ? parts : undefined
+    if (parts === undefined || parts.year < 1600 || parts.year > 2554) return undefined
+    return 'value' in timeOfParts(parts) ? parts : undefined
   } catch (error) {
     if (error instanceof InputError) return undefined
     throw error
   }
-}
-
-function isValid(parts: WrittenDate | undefined): boolean {
-  return (
-    parts !== undefined && parts.year >= 1600 && parts.year <= 2554 && 'value' in timeOfParts(parts)
-  )
 }
 
 /** Returns a day such as `4 March 2024`. */

@@ -31,6 +31,10 @@ describe('a format', () => {
     ['%a %h %e %T %Z %Y', 'Mon Mar  4 09:05:07 ACDT 2024', '2024-03-03T22:35:07'],
     ['%F %T %z %Z', '2024-03-04 09:05:07 +0800 CST', '2024-03-04T01:05:07'],
     ['%D %R %Z', '03/24/23 09:05 +03', '2023-03-24T06:05'],
+    ['%d.%m.%Y %H:%M %z', '04.07.2024 18:30 GMT+2', '2024-07-04T16:30'],
+    ['%d.%m.%Y %H:%M %Z', '04.07.2024 18:30 UTC+5:30', '2024-07-04T13:00'],
+    ['%d.%m.%Y %H:%M (%z)', '04.07.2024 18:30 (UTC-02:00)', '2024-07-04T20:30'],
+    ['%d.%m.%Y %H:%M%Z', '04.07.2024 18:30CEST', '2024-07-04T16:30'],
     ['%y%m%d%H%M%S', '230324183000', '2023-03-24T18:30'],
     ['%y%m%d%H%M%S%f', '230324183000250', '2023-03-24T18:30:00.250'],
     ['filetime', '133241562000000000', '2023-03-24T18:30'],
@@ -52,6 +56,7 @@ describe('a format', () => {
     ['%s', '20240304', '1970-08-23'],
     ['%s', '1.7E+09', '2023-11-14T22:13:20'],
     ['%F %T +00:00', '2024-03-04 09:05:07 +00:00', '2024-03-04T09:05:07'],
+    ['%F %R Etc/UTC', '2024-03-04 09:05 Etc/UTC', '2024-03-04T09:05'],
     ['%F %T GMT', '2024-03-04 09:05:07 GMT', '2024-03-04T09:05:07'],
   ])('%s reads %j', (timeFormat, text, time) => {
     expect(read(text, { timeFormat })).toContain(time)
@@ -95,6 +100,10 @@ describe('a format', () => {
     ['%Y %U', 'unknown directive %U'],
     ['%Y %m %j', 'has the month twice'],
     ['%F %T CEST', 'has the zone CEST as fixed text'],
+    ['%F %RCEST', 'has the zone CEST as fixed text'],
+    ['%F %R GMT+2', 'has the zone +2 as fixed text'],
+    ['%F (UTC-03:30) %R', 'has the zone -03:30 as fixed text'],
+    ['%F %R Europe/Berlin', 'has the zone Europe/Berlin as fixed text'],
     ['%F %T +02:00', 'has the zone +02:00 as fixed text'],
   ])('%s is refused', (timeFormat, message) => {
     expect(() => timesWith({ timeFormat })).toThrow(message)
@@ -115,7 +124,38 @@ describe('a format', () => {
   })
 })
 
+test.each(['2024-07-04 18:30-18:45', '2024-07-04 00:00-00:15', '24.07.2024 18:30-18:45'])(
+  'the end of %s is no offset',
+  (text) => {
+    const times = timesWith()
+    read('2024-07-04 00:00-05:00', times)
+    expect(read(text, times)).toMatch(/^expected/)
+    expect(times.adviceOn(text)).toBe('Remove the end of each interval')
+  },
+)
+
+test('an offset that may end an interval counts once an earlier time has had one', () => {
+  const times = timesWith()
+  expect(['04', '03', '04'].map((hour) => read(`2024-01-04 ${hour}:00-05:00`, times))).toEqual([
+    'expected a single time, not an interval',
+    '2024-01-04T08:00:00.000Z',
+    '2024-01-04T09:00:00.000Z',
+  ])
+})
+
 describe('a zone', () => {
+  test.each([
+    ['America/Los_Angeles', '2024-07-04 18:30 PDT', '2024-07-04 18:30 HST', 'calls PDT'],
+    ['America/Los_Angeles', '2024-01-04 18:30 PST', '2024-07-04 18:30 HST', 'calls PST'],
+    ['Europe/Moscow', '2024-07-04 18:30 MSK', '2024-07-04 18:30 YEKT', 'calls MSK'],
+    ['Europe/Moscow', '2010-01-04 18:30 MSK', '2010-07-04 18:30 MSD', '2010-07-04T14:30'],
+    ['America/New_York', '2024-01-04 18:30 ET', '2024-07-04 18:30 ET', '2024-07-04T22:30'],
+  ])('%s checks an unknown name after %s: %s', (timeZone, first, second, result) => {
+    const times = timesWith({ timeZone, timeFormat: '%F %R %Z' })
+    read(first, times)
+    expect(read(second, times)).toContain(result)
+  })
+
   test.each([
     ['Europe/Berlin', '2024-07-01 00:30', '2024-06-30T22:30', undefined],
     ['Europe/Berlin', '2024-07-01 00:30Z', '2024-07-01T00:30', undefined],

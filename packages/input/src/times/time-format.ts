@@ -13,7 +13,7 @@ export const monthPattern = patternOfNames(months)
 export const weekdayPattern = patternOfNames(weekdays)
 
 const shortNumber = String.raw`\d\d?`
-const offsetPattern = String.raw`Z|UTC|GMT|[+-]\d\d(?::?[0-5]\d)?`
+export const offsetPattern = String.raw`(?:UTC|GMT)?(?:[+-]\d\d(?::?[0-5]\d)?|(?<=UTC|GMT)[+-]\d(?::[0-5]\d)?)|Z|UTC|GMT`
 
 /** The part of a date that each directive reads, and its pattern. */
 const directives: Readonly<Record<string, readonly [part: string, pattern: string]>> = {
@@ -47,8 +47,8 @@ const shorthands: Readonly<Record<string, string>> = {
   '%l': '%I',
 }
 
-const offset = new RegExp(`^(?:${offsetPattern})$`, 'i')
-const offsetInFormat = /(?<=%[MSfp] ?(?:UTC|GMT)?)[+-](?!00:?00|00$)\d\d(?::?\d\d)?/
+const offsetInFormat = /(?<=%[MSfp] ?\(?|UTC|GMT)[+-](?=0*:?0*[1-9])\d\d?(?::?\d\d)?/
+const placeInFormat = /(?<!%)\b(?!Etc\/(?:UTC|GMT)(?![+-]))[A-Z][A-Za-z]+(?:\/[A-Z][\w+-]+)+/
 
 export interface WrittenDate extends DateParts {
   /** The name of its zone in capital letters, if it has one and no offset. */
@@ -76,7 +76,8 @@ export class TimeFormat {
       })
     }
     this.text = text
-    const [ignored] = zoneNameInFormat.exec(full) ?? offsetInFormat.exec(full) ?? []
+    const [ignored] =
+      placeInFormat.exec(full) ?? zoneNameInFormat.exec(full) ?? offsetInFormat.exec(full) ?? []
     this.ignoredZone = /%z/i.test(full) ? undefined : ignored
     this.#pattern = new RegExp(`^${tokens.map(patternOfToken).join('')}$`, 'i')
   }
@@ -89,7 +90,7 @@ export class TimeFormat {
     const [year, month, day] = dayOf(groups) ?? []
     if (year === undefined) return undefined
     const zone = groups['offset'] ?? groups['zone']
-    const isOffset = zone !== undefined && offset.test(zone)
+    const isOffset = zone !== undefined && /^(?:Z|UTC|GMT)$|\d/i.test(zone)
     if (half !== undefined && (Number(hour) < 1 || Number(hour) > 12)) return undefined
     return {
       year,
@@ -99,11 +100,18 @@ export class TimeFormat {
       minute: Number(minute),
       second: Number(second),
       nanoseconds: fraction === undefined ? 0n : BigInt(fraction.padEnd(9, '0')),
-      offsetMinutes: isOffset ? offsetMinutesOf(zone) : undefined,
+      offsetMinutes: isOffset ? offsetMinutesOf(isoOffsetOf(zone)) : undefined,
       weekday: weekday?.slice(0, 3).toLowerCase(),
       zoneName: isOffset ? undefined : zone?.toUpperCase(),
     }
   }
+}
+
+/** Turns `GMT+2` into `+02`. */
+function isoOffsetOf(offset: string): string {
+  return offset.replace(/^\w*([+-])(\d(?=:|$))?/, (_, sign: string, hour?: string) =>
+    hour === undefined ? sign : `${sign}0${hour}`,
+  )
 }
 
 /** Returns undefined if the year has no day with that number. */

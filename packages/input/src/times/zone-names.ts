@@ -33,7 +33,7 @@ for (const [name, hours] of Object.values(places).flatMap((names) => Object.entr
 
 /** Finds the name of a zone other than UTC behind the time of day of a format. */
 export const zoneNameInFormat =
-  /(?<=%[HIMSfp].*)\b(?!GMT)(?:[A-Z]{2,4}T|[ECMP]T|MSK|MES?Z|WIB|WITA)\b/
+  /(?<=%[HIMSfp].*)(?<=%\w|[^\w%])(?!GMT)(?:[A-Z]{2,4}T|[ECMP]T|MSK|MES?Z|WIB|WITA)\b/
 
 /** The offsets that a name can mean. An unknown name has none. */
 export function offsetsMsOfName(name: string): readonly number[] {
