@@ -2,6 +2,8 @@
 export const inputFormats = ['auto', 'lines', 'json', 'csv', 'tsv', 'events'] as const
 export type InputFormat = (typeof inputFormats)[number]
 
+export const linesAdvice = 'To store each line unchanged, pass --format lines'
+
 /** Returns the format that a file name indicates, whether the file is compressed or not. */
 export function formatOfName(name: string): InputFormat {
   const [, extension] = /\.(csv|tsv|tab)(\.\w{2,4})?$/i.exec(name) ?? []

@@ -3,7 +3,7 @@
  * written: its compression, its encoding, and whether it has lines, JSON documents or a table.
  */
 import { withoutComments } from './lines/comment-lines.js'
-import { withoutLastLines } from './lines/footer-lines.js'
+import { withoutFirstLines, withoutLastLines } from './lines/outer-lines.js'
 import type { Input } from './bytes/input.js'
 import { type InputFormat, formatOfName } from './input-format.js'
 import { withoutFragments } from './json/json-fragments.js'
@@ -12,7 +12,6 @@ import { jsonRecordsOf } from './json/json-records.js'
 import { InputError } from './input-error.js'
 import { withoutBrokenJson } from './json/json-lines.js'
 import { linesOf } from './lines/lines.js'
-import { withoutFirstLines } from './lines/skipped-lines.js'
 import { recognizeText } from './json/recognized-text.js'
 import { tableRecordsOf } from './tables/table-records.js'
 import { type TextOptions, describingBytesMax, lineBytesMax } from './records/text-options.js'

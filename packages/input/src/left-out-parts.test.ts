@@ -231,14 +231,10 @@ describe('--skip-footer', () => {
 
 describe('--literal-quotes', () => {
   test.each<[string, InputOptions, RegExp]>([
-    ['a\tb\n1\t5" x\n2\t"y"\n3\t"z"', { format: 'tsv' }, /^Line 3 .* line 2 .* --literal-quotes$/],
-    ['a§b\n"1"§x\n2§"y" z', { delimiter: '§' }, /^Line 2 .* line 3 .* --literal-quotes$/],
-    ['a; b\nx"; "y"', { format: 'csv' }, /it also .* --literal-quotes --delimiter ';'$/],
-  ])('one note names it if %j loses marks beside bare ones', async (text, options, note) => {
-    const notes: string[] = []
-    await read(text, options, notes)
-    // `read` reads the text twice.
-    expect(notes).toEqual([expect.stringMatching(note), expect.stringMatching(note)])
+    ['a\tb\n1\t5" x\n2\t"y"\n3\t"z"', { format: 'tsv' }, /Line 3 .* line 2 .* --literal-quotes/],
+    ['a§b\n"1"§x\n2§y "z"', { delimiter: '§' }, /Line 2 .* line 3 .* --literal-quotes/],
+  ])('an error names it if %j loses marks beside bare ones', async (text, options, error) => {
+    expect(await read(text, options)).toEqual([expect.any(String), expect.stringMatching(error)])
   })
 
   test.each<[string, InputOptions]>([
@@ -246,8 +242,10 @@ describe('--literal-quotes', () => {
     ['a, b\n"1",  "5"" x"\n, "y"', {}],
     ['a,b\n1,5" x\n2,"y" z', {}],
     ['a,b\n1,5" x\n2,"y,z"', {}],
+    ['a|b\n1|5" x\n2|"y|z"', { delimiter: '|' }],
+    ['a|b\n1|5" x\n2|"y"', { delimiter: '|', format: 'csv' }],
     ['a,b\n1,5" x\n2,"y"', { literalQuotes: true }],
-  ])('no note names it for %j with %j', async (text, options) => {
+  ])('nothing names it for %j with %j', async (text, options) => {
     const notes: string[] = []
     expect(await read(text, { delimiter: ',', ...options }, notes)).toHaveLength(2)
     expect(notes).toEqual([])

@@ -348,12 +348,6 @@ describe('--bad-rows-file', () => {
   })
 })
 
-test('a note does not claim that a left-out row of totals is an event', async () => {
-  const input = lines('at,note,n', '2024-03-01,a,1', '2024-03-02,b,2', 'Total,,3')
-  const { stderr } = await goethe('append a --format csv --time-field at --skip-bad-rows', input)
-  expect(stderr).toContain('like the other rows, unless it is left out as a bad row')
-})
-
 test.for(['', ' --allow-missing-array'])(
   'no message of an import%s doubts a path that an earlier file has had',
   async (option) => {

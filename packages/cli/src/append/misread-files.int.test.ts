@@ -43,6 +43,16 @@ test.for<[string[], string[], string[]?]>([
   [['Mon Mar  4 09:05:07 PST 2024'], ['2024-03-04T17:05:07.000Z']],
   [['2024-06-03 10:00 CEST'], ['2024-06-03T08:00:00.000Z'], ['--time-format', '%F %R CEST']],
   [['2024-06-03 10:00 +0200'], ['2024-06-03T08:00:00.000Z'], ['--time-format', '%F %R +0200']],
+  [['2024-06-03 10:00CEST'], ['2024-06-03T08:00:00.000Z'], ['--time-format', '%F %H:%MCEST']],
+  [['2024-06-03 10:00 GMT+2'], ['2024-06-03T08:00:00.000Z'], ['--time-format', '%F %R GMT+2']],
+  [
+    ['2024-06-03 10:00 Asia/Tokyo'],
+    ['2024-06-03T01:00:00.000Z'],
+    ['--time-format', '%F %R Asia/Tokyo'],
+  ],
+  [['2024-01-04 04:00-05:00'], ['2024-01-04T09:00:00.000Z']],
+  [['240704'], ['2024-07-04T00:00:00.000Z']],
+  [['2024186'], ['2024-07-04T00:00:00.000Z']],
   [['230324183000'], ['2023-03-24T18:30:00.000Z']],
   [['20230324183000250'], ['2023-03-24T18:30:00.250Z']],
   [['133241562000000000'], ['2023-03-24T18:30:00.000Z']],
@@ -100,6 +110,24 @@ test('a file that is named as TSV is read with the other delimiter that its erro
   ])
 })
 
+test.for([2, 20])('details above a table of %i rows need the printed options', async (count) => {
+  const rows = Array.from({ length: count }, () => 'Rewe;-1,50;EUR')
+  const table = ['Kunde;Anna', 'Konto;Giro', '', 'Text;Betrag;Währung', ...rows]
+  await load('in.csv', table, ...printedOptions((await load('in.csv', table)).stderr))
+  expect(await stored('payload')).toEqual(
+    rows.map(() => '{"Text":"Rewe","Betrag":"-1,50","Währung":"EUR"}'),
+  )
+})
+
+test.for([
+  ['land,2022,2023', 'land,2023,2024'],
+  ['land,2022,2023', 'land,2024,2025'],
+  ['land,1st,2nd', 'land,2nd,3rd'],
+])('below %s, a second header has other numbers', async ([first, second]) => {
+  const { stderr } = await load('in.csv', [first!, 'DE,1,2', second!, 'FR,3,4'])
+  expect(stderr).toMatch(/Line 3 .* a second header/)
+})
+
 const orders = ['{"n":1}', '{"n":"Ste', '{"n":3}']
 
 test('a cut-off line of JSON is a bad row, and the printed command continues at it', async () => {
@@ -124,7 +152,7 @@ const account = (header: string): string[] => [
   '2024-02-02,700,0',
 ]
 
-test.for(['day,out,in', 'day,debit,credit', 'Day,In,Out,Text', 'in,out'])(
+test.for(['day,out,in', 'day,debit,credit', 'Day,In,Out,Text', 'in,out', 'day,1st,2nd'])(
   'the second header %s stops an import, also with --skip-bad-rows',
   async (header) => {
     const { code, stderr } = await load(
@@ -155,6 +183,10 @@ test.for<[string, ...string[]]>([
 test.for<[string[], ...string[]]>([
   [['name,value', 'age,3', 'name,Lotte']],
   [['word', 'letter', 'word']],
+  [['day,item,total', '2024-01-02,Faust,5', ',,Total']],
+  [['land,2022,2023', 'DE,1,2', 'FR,2022,2023']],
+  [['yes,no', 'yes,no'], '--columns', 'Yes,No'],
+  [['no,yes', 'yes,no'], '--columns', 'yes,no'],
   [['day,in,out', '2024-01-02,in,out', '2024-01-03,out,in']],
   [['left,right', 'up,down', 'right,left'], '--skip-lines', '1', '--columns', 'left,right'],
 ])('rows with names as values are data: %j', async ([lines, ...options]) => {

@@ -1,6 +1,7 @@
 /** Limits the nesting of JSON, because parsing takes about a hundred bytes of memory for each level. */
 import { isJson } from '@goethe/protocol/text'
 import { InputError } from '../input-error.js'
+import { linesAdvice } from '../input-format.js'
 import { JsonValueEnd } from './json-value-end.js'
 
 /** Go's parser has this limit, and most others have a lower one. */
@@ -11,8 +12,7 @@ export function checkJsonDepth(bytes: Uint8Array, place: string): void {
   if (!isTooDeep(bytes)) return
   const rowFault = `JSON with more than ${jsonDepthMax.toLocaleString('en')} levels`
   throw new InputError(`${place} has ${rowFault}`, {
-    advice:
-      'Check its brackets. To store each line unchanged, pass --format lines and no option that names a field',
+    advice: `Check its brackets. ${linesAdvice} and no option that names a field`,
     rowFault,
   })
 }

@@ -1,5 +1,6 @@
 /** Keeps the lines of a JSON document from becoming events because a remark hid its beginning. */
 import { InputError } from '../input-error.js'
+import { linesAdvice } from '../input-format.js'
 import { missingBracketsOf, opensJsonLines } from './recognized-text.js'
 import type { InputRecord } from '../records/input-record.js'
 import { beginsLikeRemark, possibleRemarkOf } from '../lines/remarks.js'
@@ -34,8 +35,7 @@ export async function* withoutFragments(
 
 function refuse(message: string): never {
   throw new InputError(message, {
-    advice:
-      'Remove all but the JSON, or leave out lines with --comment PREFIX. To store each line as text, pass --format lines',
+    advice: `Remove all but the JSON, or leave out lines with --comment PREFIX. ${linesAdvice}`,
     removesEarlierLines: true,
   })
 }

@@ -5,11 +5,16 @@
  */
 import { isJson } from '@goethe/protocol/text'
 import { InputError } from '../input-error.js'
-import { hasJsonName } from '../input-format.js'
+import { hasJsonName, linesAdvice } from '../input-format.js'
 import type { BadRow, InputRecord } from '../records/input-record.js'
 import { isTooDeep } from './json-depth.js'
 import { opensJsonLines } from './recognized-text.js'
-import { beginsLikeRemark, possibleRemarkOf } from '../lines/remarks.js'
+import {
+  beginsLikeRemark,
+  commentAdvice,
+  commentPrefixOf,
+  possibleRemarkOf,
+} from '../lines/remarks.js'
 import { lineBytesMax } from '../records/text-options.js'
 
 interface JsonLinesOptions {
@@ -41,10 +46,14 @@ export async function* withoutBrokenJson(
         continue
       }
       yield* passOn()
-      const error = new InputError(`${record.place} is not valid JSON`, {
-        advice: 'Correct or remove the line. To store each line as text, pass --format lines',
-        rowFault: 'no valid JSON',
-      })
+      const remark = possibleRemarkOf(String(record.payload))
+      const error = new InputError(
+        `${record.place} is ${remark ? `${remark}, not` : 'not valid'} JSON`,
+        {
+          advice: `Correct or remove the line${commentAdvice(commentPrefixOf(String(record.payload)))}. ${linesAdvice}`,
+          rowFault: 'no valid JSON',
+        },
+      )
       if (onBadRow === undefined) throw error
       onBadRow(error, record)
     }
@@ -56,7 +65,7 @@ class LineCheck {
   /** Describes the first accepted line that a reader may take for JSON. */
   stray: string | undefined
   #kind: 'unknown' | 'text' | 'json and text' | 'json'
-  /** Describes the first comment or fence. In plain text, it is a line like the others. */
+  /** The place of a comment or fence above the first line of data. In plain text, it is a line like the others. */
   #remark: string | undefined
 
   constructor(isJsonFile: boolean) {
@@ -64,18 +73,20 @@ class LineCheck {
   }
 
   accepts({ payload, place }: InputRecord): boolean {
-    const remark = beginsLikeRemark(payload) ? possibleRemarkOf(String(payload)) : undefined
-    if (remark !== undefined) this.#remark ??= `${place} looks like ${remark}`
-    else if (this.#kind === 'unknown')
+    if (this.#kind === 'unknown') {
+      if (beginsLikeRemark(payload) && possibleRemarkOf(String(payload))) {
+        this.#remark ??= place
+        return true
+      }
       this.#kind = beginsLikeJson(payload) ? 'json and text' : 'text'
-    if (this.#kind === 'unknown') return true
+      if (this.#kind !== 'text' && this.#remark) this.stray = `${this.#remark} is not JSON`
+    }
     if (this.#kind === 'text') {
       if (this.stray === undefined && beginsLikeJson(payload) && isInvalid(payload))
         this.stray = `${place} starts like JSON but is not valid`
       return true
     }
-    this.stray ??= this.#remark
-    if (remark !== undefined || !isInvalid(payload)) return true
+    if (!isInvalid(payload)) return true
     if (beginsLikeJson(payload)) this.#kind = 'json'
     if (this.#kind === 'json') return false
     this.stray ??= `${place} is not JSON`

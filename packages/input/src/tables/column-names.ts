@@ -1,8 +1,8 @@
 /** Gives each column of a header a unique name. */
 import { InputError } from '../input-error.js'
+import { linesAdvice } from '../input-format.js'
 import { RepeatedColumns } from '../records/repeated-columns.js'
-
-export const skipAdvice = 'If other lines precede the header, pass --skip-lines COUNT'
+import { skipAdvice } from './table-advice.js'
 
 export interface ColumnNames {
   /** A column without a name has an empty one. */
@@ -23,7 +23,7 @@ export function columnNamesOf(
     advice:
       `If the table has no header, name its columns, as in --columns day,item,price. ${skipAdvice}. ` +
       `To replace this header, pass --skip-lines ${lastLine} and --columns with ${names.length} names. ` +
-      'To store each line unchanged, pass --format lines',
+      linesAdvice,
   })
 }
 

@@ -17,8 +17,8 @@ import {
 } from './table-sample.js'
 
 export interface TableShape extends TableWidth, RowSyntax {
-  /** Another delimiter that fits nearly as well. */
-  readonly rival?: string | undefined
+  /** How many lines precede a header whose table has another width than the rows above it. */
+  readonly linesAboveTable?: number | undefined
 }
 
 interface ShapeOptions extends SampleSyntax {
@@ -63,9 +63,8 @@ export function shapeOfTable(
     return (splitting ?? readings.find(({ splits }) => splits) ?? readings[0]!).shape
   }
   if (isSingleColumn(best)) return { ...best.shape, columns: 1, usedColumns: 1, isSpaced: false }
-  if (next === undefined || rankOf(next) > rankOf(best)) return best.shape
-  if (next.lead === best.lead) return undefined
-  return best.pairAt === undefined ? best.shape : { ...best.shape, rival: next.shape.delimiter }
+  const isTie = next !== undefined && rankOf(next) === rankOf(best) && next.lead === best.lead
+  return isTie ? undefined : best.shape
 }
 
 /** Returns the delimiter of a text that has a line of plain names, if most lines below it have as many values. */
@@ -114,15 +113,37 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
     return readingOf(sample, delimiter, { ...options, isSpaced: true })
   // A header that begins like a comment is not among the data. With spaces, it is more likely a sentence.
   const above = header === undefined || isSpaced || data.includes(header.record) ? 0 : 1
-  const lead = above + leadOf(data.slice(data.indexOf(model) + 1), model)
+  const leadBelow = (cells: Cells): number => leadOf(data.slice(data.indexOf(cells) + 1), cells)
+  const ownLead = above + leadBelow(model)
+  // Details such as `Account;Giro` above a table look like a small table of their own.
+  const later = top.slice(pairAt + 1).find((cells) => {
+    if (pairAt === -1 || hasNoTitles || fits(cells, model) || !hasOnlyNames(cells)) return false
+    return leadBelow(cells) > Math.max(ownLead, 1)
+  })
+  const lead = later === undefined ? ownLead : data.indexOf(later) + leadBelow(later)
+  const lineEnd = lineEndOf(all)
+  const linesAboveTable =
+    later &&
+    all
+      .slice(
+        0,
+        all.findIndex(({ record }) => record === later),
+      )
+      .map(({ raw }) => raw)
+      .join('')
+      .split(lineEnd).length - 1
   return {
-    shape: { delimiter, lineEnd: lineEndOf(all), isSpaced, comment, literalQuotes, ...width },
+    shape: { delimiter, lineEnd, isSpaced, comment, literalQuotes, linesAboveTable, ...width },
     data,
     firstAt,
     pairAt: pairAt === -1 || lead <= -footerLinesMax ? undefined : isPadded ? firstAt : pairAt,
     lead,
     splits: rows.some(({ record }) => record.length > 1),
   }
+}
+
+function hasOnlyNames(cells: Cells): boolean {
+  return hasSeveralValues(cells) && cells.every((cell) => !/^\s*[-+]?\d/.test(cell))
 }
 
 function rankOf({ pairAt, firstAt }: Reading): number {

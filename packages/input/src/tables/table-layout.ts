@@ -1,9 +1,10 @@
 /** Reads as much of a table as it needs to know its delimiter and its header, because a pipe may be slow. */
 import { withoutComments } from '../lines/comment-lines.js'
 import { InputError } from '../input-error.js'
-import { shellWord } from '../shell-word.js'
+import { linesAdvice } from '../input-format.js'
 import { type LookedAhead, lookAhead, withoutFirst } from '../bytes/look-ahead.js'
 import { type TableShape, obviousDelimiterOf, shapeOfTable } from './table-delimiter.js'
+import { delimiterAdvice, delimiterOption, skipAdvice } from './table-advice.js'
 import { isAlwaysHeader } from './table-header.js'
 import type { Row } from './table-rows.js'
 import {
@@ -67,7 +68,7 @@ export async function layoutOf(
   const { delimiter, bytesBefore, text, rows } = parsed
   if (options.allowShortRows && delimiter === undefined) {
     throw new InputError(`With --allow-short-rows, the delimiter of ${name} cannot be detected`, {
-      advice: "Pass --delimiter ',' or ';' or tab",
+      advice: delimiterAdvice,
       fault: 'options',
     })
   }
@@ -82,8 +83,7 @@ export async function layoutOf(
   })
   if (shape === undefined) {
     throw new InputError(`The delimiter of ${name} cannot be detected`, {
-      advice:
-        "Pass --delimiter ',' or ';' or tab, and --skip-lines COUNT if other lines precede the header. If it is not a table, pass --format lines",
+      advice: `${delimiterAdvice}. ${skipAdvice}. ${linesAdvice}`,
     })
   }
   if (
@@ -93,18 +93,26 @@ export async function layoutOf(
     dataRowsOf(rows).length === 0
   ) {
     throw new InputError(`${name} begins with too many comments to find its header`, {
-      advice:
-        'Remove the comments, or pass --skip-lines COUNT or --comment PREFIX. To store each line unchanged, pass --format lines',
+      advice: `Remove the comments, or pass --skip-lines COUNT or --comment PREFIX. ${linesAdvice}`,
     })
   }
   const other =
     options.isTsvByName && shape.columns === 1 && obviousDelimiterOf(Buffer.from(sample))
   if (other) {
     throw new InputError(`${name} has no tabs, but ${JSON.stringify(other)} between its values`, {
-      advice: `Pass --delimiter ${shellWord(other)}. If it has only one column, pass --delimiter tab`,
+      advice: `Pass ${delimiterOption(other)}. If it has only one column, pass --delimiter tab`,
     })
   }
   const linesBefore = (skipLines ?? 0) + (bytesBefore === 0 ? 0 : 1)
+  if (shape.linesAboveTable !== undefined) {
+    const above = linesBefore + shape.linesAboveTable
+    throw new InputError(
+      `Line ${above + 1} of ${name} looks like a second header, below lines with other columns`,
+      {
+        advice: `If those lines are no data, pass --skip-lines ${above}. Otherwise split the input there, or pass --skip-lines ${linesBefore} if the line is a row`,
+      },
+    )
+  }
   return { linesBefore, text: withoutFirst(bytesBefore, all), ...shape }
 }
 

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { withoutFirstLines } from '../lines/skipped-lines.js'
+import { withoutFirstLines } from '../lines/outer-lines.js'
 import { tableRowsOf } from './table-rows.js'
 
 const piece = fc.constantFrom('a', 'ä', ',', ' ', '"', '""', '\n', '\r', '\r\n')

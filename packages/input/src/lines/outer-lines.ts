@@ -1,13 +1,38 @@
+/** Leaves out the first or the last lines of a text, whatever they contain. The text is handled as Latin-1, which keeps each byte as one character. */
 import { InputError } from '../input-error.js'
 import { lineBytesMax } from '../records/text-options.js'
 
 /** A line ends as a row of a table does. A CR at the end of the text waits, because an LF may follow it. */
 const lineEnd = /\r{0,2}\n|\r(?!\r?$)/g
 
-/**
- * Leaves out the last lines of a text, whatever they contain, and the empty lines after them. So it holds back each line
- * until `count` more have ended. The text is handled as Latin-1, which keeps each byte as one character.
- */
+export async function* withoutFirstLines(
+  count: number,
+  source: AsyncIterable<Uint8Array>,
+  name: string,
+): AsyncGenerator<Uint8Array> {
+  let left = count
+  /** The end of the current line so far. */
+  let rest = ''
+  for await (const chunk of source) {
+    if (left === 0) {
+      yield chunk
+      continue
+    }
+    const text = (rest = rest.slice(-2) + Buffer.from(chunk).toString('latin1'))
+    for (const end of text.matchAll(lineEnd)) {
+      rest = text.slice(end.index + end[0].length)
+      if (--left === 0) break
+    }
+    if (left === 0 && rest !== '') yield Buffer.from(rest, 'latin1')
+  }
+  const lines = count - left + Number(rest !== '')
+  if (lines === 0 || lines >= count) return
+  throw new InputError(`${name} ends in line ${lines}, so --skip-lines ${count} leaves nothing`, {
+    advice: 'Pass the number of lines above the header',
+  })
+}
+
+/** The empty lines at the end do not count. It holds back each line until `count` more have ended. */
 export async function* withoutLastLines(
   count: number,
   source: AsyncIterable<Uint8Array>,
