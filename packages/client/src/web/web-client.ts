@@ -377,7 +377,7 @@ export class WebClient implements BasicLogApi {
     const exact = exactTrim(options, this.#clock, now)
     const first = checkTrim(topic, exact)
     const trim = (before: string, byTime?: true): Promise<TrimResult> =>
-      this.#holds.after(() => this.#post<TrimResult>(path, { before, byTime }))
+      this.#holds.beforeRemoval(topic, () => this.#post<TrimResult>(path, { before, byTime }))
     const { count, throughSequence, heldBy } = await (first.type === 'id' &&
     isTimePosition(options.before)
       ? this.#requests.byTime((byTime) => trim(textOfTime(first.id), byTime))
@@ -519,7 +519,7 @@ export class WebClient implements BasicLogApi {
       ? ({ method: 'POST', path: `${path}/delete`, body } as const)
       : ({ method: 'DELETE', path } as const)
     const remove = (): Promise<void> => deleting((onRetry) => this.#call({ onRetry, ...request }))
-    await erasing(this, topic, ifUnused ? this.#holds.after(remove) : remove())
+    await erasing(this, topic, ifUnused ? this.#holds.beforeRemoval(topic, remove) : remove())
     this.#retentions.note(topic, null)
   }
 

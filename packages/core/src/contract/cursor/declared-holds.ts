@@ -5,9 +5,10 @@
  */
 import type { ConsumerOptions } from '../api/consumer-api.js'
 import type { ReadTopics } from '../api/read-api.js'
-import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
+import { type CursorTopics, describeTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { describeValue } from '../arguments/names.js'
-import { ArgumentError } from '../errors.js'
+import { selects } from '../arguments/position.js'
+import { ArgumentError, GoetheError, isGoetheError } from '../errors.js'
 import { type StarCheck, afterStarCheck } from '../read/star-topics.js'
 import { warn } from '../warnings/warn.js'
 import { checkCursor } from './cursor-options.js'
@@ -18,13 +19,20 @@ interface Holder {
   readonly consumer: string
 }
 
+/** A `hold: true` that the log has not stored. `topics` is the name of its topics. */
+interface FailedHold {
+  readonly topics: string
+  readonly subject: string
+  readonly error: Error
+}
+
 type SetHold = (topics: string, consumer: string, hold: boolean) => Promise<unknown>
 
 export class DeclaredHolds {
   readonly #setHold: SetHold
   /** These cursors may still store their holds themselves. */
   readonly #cursors = new Map<Holder, StarCheck | undefined>()
-  readonly #calls = new Set<Promise<unknown>>()
+  readonly #calls = new Set<Promise<FailedHold | undefined>>()
 
   /** The log must finish a call of `setHold` before it closes. */
   constructor(setHold: SetHold) {
@@ -65,6 +73,19 @@ export class DeclaredHolds {
     return this.#calls.size === 0 ? call() : Promise.all(this.#calls).then(call)
   }
 
+  /** As `after`, for a call that removes events of a topic, or of any without one. It rejects if a hold of these fails. */
+  beforeRemoval<Result>(topic: string | undefined, call: () => Promise<Result>): Promise<Result> {
+    this.flush()
+    if (this.#calls.size === 0) return call()
+    return Promise.all(this.#calls).then((outcomes) => {
+      const failed = outcomes.find(
+        (one) => one && (topic === undefined || selects(topicsOfCursor(one.topics), topic)),
+      )
+      if (failed !== undefined) throw removalError(failed)
+      return call()
+    })
+  }
+
   #store(
     holder: Holder,
     hold: boolean,
@@ -73,16 +94,33 @@ export class DeclaredHolds {
   ): void {
     const subject = `'${holder.consumer}' of ${describeTopics(holder.topic)}`
     const store = (): Promise<unknown> => this.#setHold(holder.topic, holder.consumer, hold)
-    const call: Promise<unknown> = afterStarCheck(hold ? check : undefined, store)
-      .catch((error: Error) => {
-        const message =
-          `The log has not stored the option 'hold' for ${subject}: ${error.message}. ` +
-          'Remove the cause, and then start again or call setHold()'
-        warn('GOETHE_HOLD_NOT_STORED', message, { scope: this, subject, onWarning })
+    const call: Promise<FailedHold | undefined> = afterStarCheck(hold ? check : undefined, store)
+      .then(
+        () => undefined,
+        (error: Error) => {
+          const message =
+            `The log has not stored the option 'hold' for ${subject}: ${error.message}. ` +
+            'Remove the cause, and then start again or call setHold()'
+          warn('GOETHE_HOLD_NOT_STORED', message, { scope: this, subject, onWarning })
+          return hold ? { topics: holder.topic, subject, error } : undefined
+        },
+      )
+      .then((failed) => {
+        this.#calls.delete(call)
+        return failed
       })
-      .then(() => this.#calls.delete(call))
     this.#calls.add(call)
   }
+}
+
+function removalError({ subject, error }: FailedHold): Error {
+  if (!isGoetheError(error)) return error
+  return new GoetheError(
+    error.code,
+    `Nothing was removed, because the log has not stored the hold of ${subject}: ${error.message}. ` +
+      'Remove the cause, and call setHold() before you try again',
+    { cause: error },
+  )
 }
 
 /** Throws ArgumentError for invalid arguments of `setHold`. */
