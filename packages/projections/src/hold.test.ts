@@ -61,13 +61,43 @@ test('a projection that may store no hold works, unless it asks for one', async 
 test('a running projection moves its hold after a pause, and when it closes', async () => {
   await using projection = holding()
   const running = projection.run()
-  await projection.catchUp()
+  await expect.poll(() => projection.lag(), { timeout: 20_000 }).toBe(0)
   expect(await leftByTrim()).toEqual(['a', 'b'])
   clock.advance(1000)
   await expect.poll(leftByTrim, { timeout: 20_000 }).toEqual([])
-  await projection.catchUp({ upTo: await log.append('orders', 'c') })
+  await log.append('orders', 'c')
+  await expect.poll(() => projection.lag(), { timeout: 20_000 }).toBe(0)
   await projection.close()
   await running
+  expect(await leftByTrim()).toEqual([])
+})
+
+test.for([true, undefined])(
+  'after catchUp, a running projection with hold %s holds no applied event',
+  async (hold) => {
+    await using projection = holding({ hold })
+    void projection.run()
+    await projection.catchUp()
+    expect(await leftByTrim()).toEqual([])
+    await projection.catchUp({ upTo: await log.append('orders', 'c') })
+    expect(await leftByTrim()).toEqual([])
+  },
+)
+
+test('concurrent calls share the moves that release what another instance has applied', async () => {
+  await using projection = holding()
+  await projection.catchUp()
+  const upTo = await log.append('orders', 'c')
+  // The other instance has no permission to move the hold.
+  const refusal = new GoetheError('GOETHE_FORBIDDEN', "Missing permission 'consume'")
+  const cursor = vi.spyOn(log, 'cursor')
+  cursor.mockReturnValueOnce({ seek: () => Promise.reject(refusal) } as never)
+  await using other = holding({ hold: undefined })
+  await other.catchUp()
+  expect(await leftByTrim()).toEqual(['c'])
+  cursor.mockClear()
+  await Promise.all(Array.from({ length: 50 }, () => projection.catchUp({ upTo })))
+  expect(cursor.mock.calls.length).toBeLessThan(25)
   expect(await leftByTrim()).toEqual([])
 })
 

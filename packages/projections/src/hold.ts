@@ -17,7 +17,7 @@ import { OtherHolds } from './other-holds.js'
 import type { CheckedProjection } from './projection-options.js'
 import { type Progress, type Source, activeProgress, decodeVersions } from './versions.js'
 
-/** The cursor moves at most this often while the projection runs, because each move is a write. */
+/** The cursor moves at most this often while the projection runs and nobody calls `catchUp`, because each move is a write. */
 const pauseMs = 1000
 
 /** A restart of the server or a change of the leader must cause no warning. */
@@ -34,6 +34,8 @@ export class ProjectionHold {
   readonly #name: string
   readonly #moves = new Serial()
   readonly #others: OtherHolds
+  /** The move that has not begun yet. It serves all who ask for one meanwhile. */
+  #nextMove: Promise<void> | undefined
   /** Where this instance has put the cursor. `isOwn` is false if another version has needed events too. */
   #place: { readonly id: bigint; readonly isOwn: boolean } | undefined
   /** The name of the topics of the version that this one replaces, if they differ. They have their own cursor. */
@@ -98,6 +100,12 @@ export class ProjectionHold {
   applied(lastId: bigint): void {
     const isBehind = this.#follows && !(this.#place?.isOwn && this.#place.id === lastId)
     if (isBehind || this.#others.mayExist) this.#plan()
+  }
+
+  /** Releases the events up to this id now, also if another call or instance has applied them. */
+  async caughtUp(lastId: bigint): Promise<void> {
+    if (this.#follows && lastId > (this.#place?.id ?? lastId)) this.#plan()
+    await this.flush()
   }
 
   /** Call this before a transaction on that state, which may drop a release that has a hold. */
@@ -171,7 +179,10 @@ export class ProjectionHold {
 
   async #moveInTurn(): Promise<void> {
     try {
-      await this.#moves.run(() => this.#move())
+      await (this.#nextMove ??= this.#moves.run(() => {
+        this.#nextMove = undefined
+        return this.#move()
+      }))
     } catch (error) {
       if (this.#options.hold) throw error
       // After any other failure, the next read or batch tries again.

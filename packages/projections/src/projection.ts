@@ -204,7 +204,7 @@ export class Projection<
 
   /**
    * Applies every event that was acknowledged before the call, and resolves. Later queries thus see the
-   * program's own appends. Does not retry: rejects with the first error.
+   * program's own appends, and the projection holds none of these events. Does not retry: rejects with the first error.
    *
    * If a later version has replaced this one, the call waits until the version that queries read has applied the
    * events. It rejects with GOETHE_FENCED if that version makes no progress for ten seconds, unless
@@ -222,11 +222,12 @@ export class Projection<
       const attempts = new Attempts(this.#options)
       try {
         const id = upTo?.lastId
-        const appliedId = await this.#catchUp(id, signal, attempts)
+        let appliedId = await this.#catchUp(id, signal, attempts)
         // The append may be of other topics, or a replica may not have had it yet.
         const isOpen = id !== undefined && appliedId < id
         if (isOpen && (await awaitReplica(this.#history, id, this.#options.clock, signal)))
-          await this.#catchUp(id, signal, attempts)
+          appliedId = await this.#catchUp(id, signal, attempts)
+        await this.#hold.caughtUp(appliedId)
       } catch (error) {
         if (this.#closing.signal.aborted) throw closedError(this.#options.store.name)
         await this.#checkNoReplica(error)
