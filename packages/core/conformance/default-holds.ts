@@ -133,6 +133,20 @@ export function defaultHoldTests({ group, test }: Suite): void {
       assertEqual(await log.topics(), [])
     })
 
+    test('a handler deletes its topic with ifUnused after its own ack', async ({ log }) => {
+      const { lastId } = await log.append('cart-1', ['added', 'closed'])
+      const remove = (): Promise<void> => log.deleteTopic('cart-1', { lastId, ifUnused: true })
+      await using worker = log.consumer({ prefix: 'cart-' }, 'cleaner')
+      for await (const { event, ack } of worker) {
+        await assertRejects('GOETHE_CONFLICT', remove())
+        await ack()
+        if (event.id !== lastId) continue
+        await remove()
+        break
+      }
+      assertEqual(await log.topics(), [])
+    })
+
     test(
       'that of a projection keeps no backup out of a standby',
       { needs: ['transfer'] },

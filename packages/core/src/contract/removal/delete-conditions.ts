@@ -58,7 +58,8 @@ export function hasOtherLastEvent(topic: string, lastId: bigint): GoetheError {
 export function isHeldTopic(topic: string, consumer: string): GoetheError {
   return new GoetheError(
     'GOETHE_CONFLICT',
-    `Topic '${topic}' was not deleted, because consumer '${consumer}' holds it; release the hold, or delete the topic without 'ifUnused'`,
+    `Topic '${topic}' was not deleted, because consumer '${consumer}' holds it; release the hold, or delete the topic without 'ifUnused'. ` +
+      'A handler holds its own event too, so await its ack() first',
     { details: { topic, consumer } },
   )
 }
