@@ -4,12 +4,10 @@ import type { CursorOptions } from '../api/cursor-api.js'
 import { checkBoolean } from '../arguments/arguments.js'
 import { describeValue } from '../arguments/names.js'
 import { ArgumentError } from '../errors.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { StoredHold } from '../format/cursor-record.js'
 
 /** Undefined leaves the stored hold as it is. */
 export type WantedHold = CursorOptions['hold']
-
-export type StoredHold = Pick<CursorRecord, 'hold' | 'boundedHold'>
 
 const unchanged = Symbol.for('goethe.unchangedHold')
 
@@ -30,7 +28,11 @@ export function checkCursorHold(hold: unknown): void {
 export function changedHold({ hold, boundedHold }: StoredHold, wanted: WantedHold): StoredHold {
   if (wanted === undefined) return { hold, boundedHold }
   if (wanted === 'bounded' && !hold) return { hold, boundedHold: true }
-  return { hold: wanted !== false, boundedHold: undefined }
+  return {
+    hold: wanted !== false,
+    boundedHold: undefined,
+    releasedHold: wanted === false || undefined,
+  }
 }
 
 /** The stronger hold of several cursors. */

@@ -1,7 +1,7 @@
 /** The queries that a cursor stores for a new owner. They tell which events it holds, and which wait for it. */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { isInterruptedQuery } from '../../contract/format/cursor-queries.js'
-import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { type CursorRecord, holdNumberOf } from '../../contract/format/cursor-record.js'
 import { absentQueriesMax } from '../../contract/limits.js'
 import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import { QueryStarts } from '../../contract/cursor/query-starts.js'
@@ -40,6 +40,11 @@ export function heldQueries(
 /** Only workers store queries that wait. */
 export function hasHadWorkers({ queries = [] }: Pick<CursorRecord, 'queries'>): boolean {
   return queries.some(({ waitMs }) => waitMs > 0)
+}
+
+/** True for a consumer whose workers have neither set nor released a hold, such as those of release 0.13. */
+export function hasUndecidedHold(record: CursorRecord): boolean {
+  return holdNumberOf(record) === 0 && hasHadWorkers(record)
 }
 
 /** Whether a consumer of one topic has delivered events that are not settled. */

@@ -4,6 +4,7 @@ import { changedHold } from '../../contract/cursor/hold-option.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { noteNewHold } from '../../contract/removal/new-holds.js'
 import type { CursorContext } from './cursor-context.js'
+import { hasUndecidedHold } from './held-queries.js'
 
 /** See `EventLogApi.setHold`. It writes nothing if the cursor is already as it should be. */
 export async function storeHold(
@@ -16,7 +17,7 @@ export async function storeHold(
   const { name: topic } = checkSetHold(topics, consumer, hold)
   let isChanged = false
   const change = (record: CursorRecord): CursorRecord => {
-    isChanged = record.hold !== hold || record.boundedHold === true
+    isChanged = record.hold !== hold || record.boundedHold === true || hasUndecidedHold(record)
     return isChanged ? { ...record, ...changedHold(record, hold) } : record
   }
   await cursors.inTurn(topic, consumer, undefined, () =>

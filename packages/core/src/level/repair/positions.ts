@@ -122,7 +122,7 @@ async function reconcileCursor(
   const { id, sequence } = await lastEventAt(rebuild, topic, record, reconciled.id)
   const message = `The cursor of '${name}' goes back to sequence ${sequence}`
   rebuild.report.changes.push({ topic, message })
-  const { session, hold, boundedHold, updatedAt, replays, paused } = cursor
+  const { session, hold, boundedHold, releasedHold, updatedAt, replays, paused } = cursor
   return {
     ...newCursorRecord,
     id,
@@ -130,6 +130,7 @@ async function reconcileCursor(
     session,
     hold,
     boundedHold,
+    releasedHold,
     updatedAt,
     replays,
     paused,

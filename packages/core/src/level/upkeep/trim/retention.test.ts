@@ -1,5 +1,6 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
+import { withoutDefaultHold } from '../../../contract/cursor/hold-option.js'
 import { EventLog, type EventLogOptions, type LogEventMap } from '../../../index.js'
 import { type ManualClock, manualClock } from '../../../testing.js'
 
@@ -191,6 +192,34 @@ it('closing applies the retention after appends, and spares what a hold with a q
   await using log = await open(clock, database)
   expect([(await log.describe('free')).count, (await log.describe('held')).count]).toEqual([1, 2])
 })
+
+it.each([
+  ['a', 'has stored no hold', withoutDefaultHold, false, 3],
+  ['*', 'has stored no hold', withoutDefaultHold, false, 3],
+  ['a', 'has the default hold', {}, false, 3],
+  ['a', 'wants no hold', { hold: false }, false, 1],
+  ['*', 'wants no hold', { hold: false }, false, 1],
+  ['a', 'was released', withoutDefaultHold, true, 1],
+])(
+  'closing respects an absent consumer of %s that %s',
+  async (topics, _, options, isReleased, left) => {
+    const [clock, database] = [manualClock(), new MemoryLevel<string, string>()]
+    const worker = await open(clock, database)
+    await worker.append('a', 'finished')
+    for await (const { ack } of worker.consumer(topics, 'mailer', options)) {
+      await ack()
+      break
+    }
+    if (isReleased) await worker.setHold(topics, 'mailer', false)
+    await worker.close()
+    const producer = await open(clock, database)
+    await producer.setRetention('a', { count: 1 })
+    await producer.append('a', [one, one, one])
+    await producer.close()
+    await using log = await open(clock, database)
+    expect((await log.describe('a')).count).toBe(left)
+  },
+)
 
 it('closing leaves the retention to a program with a very long interval', async () => {
   const [clock, database] = [manualClock(), new MemoryLevel<string, string>()]
