@@ -1,4 +1,5 @@
 import type { EventLog } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
 import { memoryLog } from '../../../client/tests-support/test-server.js'
 import { trimFindings } from './doctor-trims.js'
@@ -29,4 +30,24 @@ test('the doctor repeats the error of a projection that has stopped for missing 
   const error = { message: "Projection 'sums' lacks events. Pass 'skipTrimmed: true'", attempts: 1 }
   await log.reportProjection('sales', 'sums', { version: 1, state: 'retrying', error })
   expect(await messagesOf(log)).toEqual([`${error.message}.`])
+})
+
+test('the doctor names a retired consumer that holds events', async () => {
+  const clock = manualClock(new Date(Date.now() - 2 * 86_400_000))
+  await using log = await memoryLog({ clock })
+  await log.append('sales', 'a')
+  for (const [topics, name, options] of [
+    ['*', 'retired', {}],
+    ['sales', 'without-hold', { hold: false }],
+    ['sales', 'paused', {}],
+  ] as const) {
+    for await (const { ack } of log.consumer(topics, name, options)) {
+      await ack()
+      break
+    }
+  }
+  await log.pauseConsumer('sales', 'paused')
+  expect(await messagesOf(log)).toEqual([])
+  await log.append('sales', 'b')
+  expect(await messagesOf(log)).toEqual([expect.stringContaining("'retired' of all topics")])
 })

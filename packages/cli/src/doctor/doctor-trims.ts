@@ -1,21 +1,24 @@
-/** Lists the trimmed topics and their projections, because commands and rebuilds refuse an incomplete history. */
+/** Lists the trimmed topics and their projections, because commands and rebuilds refuse an incomplete history, and the holds that nobody moves. */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
 import {
   type Finding,
   checkReadTopics,
+  describeTopics,
   firstTopic,
   isJournal,
   trimmedTopics,
   warning,
 } from '@goethe/core/internal'
+import { shellWord } from '../arguments/command-line.js'
 import { messageOf } from '../output/failure.js'
-
-type Log = Pick<EventLogApi, 'topics' | 'cursors' | 'projections'>
+import { listHolds } from '../removal/holding-cursors.js'
 
 const namedTopicsMax = 20
+const namedHoldsMax = 20
+const dayMs = 86_400_000
 
-/** Yields nothing if no topic is trimmed and no projection lacks events. */
-export async function* trimFindings(log: Log): AsyncGenerator<Finding> {
+/** Yields nothing if no topic is trimmed, no projection lacks events, and all holds move. */
+export async function* trimFindings(log: EventLogApi): AsyncGenerator<Finding> {
   try {
     const topics = await trimmedIn(log, '', namedTopicsMax + 1)
     if (topics.length > 0) {
@@ -27,6 +30,7 @@ export async function* trimFindings(log: Log): AsyncGenerator<Finding> {
       )
     }
     yield* projectionFindings(log, topics.length > 0)
+    yield* await holdFindings(log)
   } catch (error) {
     yield* notListed(error)
   }
@@ -41,7 +45,7 @@ export function notListed(error: unknown): Finding[] {
   ]
 }
 
-async function* projectionFindings(log: Log, hasTrims: boolean): AsyncGenerator<Finding> {
+async function* projectionFindings(log: EventLogApi, hasTrims: boolean): AsyncGenerator<Finding> {
   for (const { name, topics, state, lastError } of await log.projections()) {
     const problem = state === 'ok' ? undefined : lastError?.message
     if (problem?.includes('skipTrimmed')) {
@@ -63,7 +67,24 @@ async function* projectionFindings(log: Log, hasTrims: boolean): AsyncGenerator<
   }
 }
 
-async function trimmedIn(log: Log, prefix: string, countMax: number): Promise<string[]> {
+async function holdFindings(log: EventLogApi): Promise<Finding[]> {
+  const before = new Date(Date.now() - dayMs)
+  const unmoved = (await listHolds(log, undefined)).filter(
+    ({ running, paused, updatedAt, oldestWaitingAt = before }) =>
+      !running && !paused && updatedAt < before && oldestWaitingAt < before,
+  )
+  return unmoved
+    .slice(0, namedHoldsMax)
+    .map(({ topic, consumer }) =>
+      warning(
+        'holds',
+        `Consumer '${consumer}' of ${describeTopics(topic)} has not moved for over a day, and keeps its waiting events from trims and retention.`,
+        `If you have retired it, run goethe delete ${shellWord(topic)} --consumer ${shellWord(consumer)}.`,
+      ),
+    )
+}
+
+async function trimmedIn(log: EventLogApi, prefix: string, countMax: number): Promise<string[]> {
   const topics: string[] = []
   for await (const topic of trimmedTopics(log, prefix)) {
     if (!(await isJournal(log, topic)) && topics.push(topic) === countMax) break
