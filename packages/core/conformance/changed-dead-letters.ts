@@ -1,8 +1,9 @@
 /** What happens to the dead letters of a consumer when a new release changes its topics or its query. */
 import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
-import { appendTexts, assertSound, eventsOf, iterate, nextOf, texts } from './support.js'
+import { appendTexts, assertSound, eventsOf, iterate, nextOf, takeFrom, texts } from './support.js'
 import {
   acknowledge,
   anew,
@@ -18,8 +19,62 @@ import {
 export function changedLetterTests(suite: Suite): void {
   suite.group('the dead letters of a changed consumer', () => {
     unwantedLetterTests(suite)
+    begunJobTests(suite)
     movedLetterTests(suite)
     settledLetterTests(suite)
+  })
+}
+
+function begunJobTests({ test }: Suite): void {
+  const mails = { match: { types: ['Mail'] } }
+  /** Leaves a fax that awaits its retry, one that is postponed, one that is finished, and a new one. */
+  const beginFaxes = async (log: EventLogApi, topics: ReadTopics): Promise<void> => {
+    await log.append('mails', { type: 'Note', payload: 'never wanted' })
+    for (const payload of ['failed', 'finished', 'postponed'])
+      await log.append('mails', { type: 'Fax', payload })
+    const worker = log.consumer(topics, 'mailer', { match: { types: ['Fax'] } })
+    const [failed, finished, postponed] = await takeFrom(iterate(worker), 3)
+    await failed!.nack({ delayMs: 3_600_000 })
+    await finished!.ack()
+    await postponed!.postpone({ delayMs: 3_600_000 })
+    await worker.close()
+    await log.append('mails', { type: 'Fax', payload: 'new' })
+  }
+
+  const changes: [ReadTopics, ReadTopics][] = [
+    ['mails', both],
+    [both, 'mails'],
+    [both, [...both, 'calls']],
+  ]
+  for (const [before, after] of changes) {
+    const change = `${JSON.stringify(before)} to ${JSON.stringify(after)}`
+    test(`include the begun jobs that a new match leaves out: ${change}`, async ({ log }) => {
+      await beginFaxes(log, before)
+      const heir = start(log, after, mails)
+      // A worker may be idle before it has read the jobs that it does not want.
+      await takeFrom(iterate(log.read('mails/dead-letters', { follow: true })), 2)
+      assertEqual((await heir.stop()).handled, [])
+      assertEqual(texts(await eventsOf(log, 'mails/dead-letters')), ['failed', 'postponed'])
+      await log.append('mails', { type: 'Mail', payload: 'mail' })
+      assertEqual((await work(log, after, mails)).handled, ['mail'])
+      await log.replayDeadLetters('mails/dead-letters')
+      assertEqual((await work(log, after)).handled, ['failed', 'postponed'])
+    })
+  }
+
+  test('include no such job if attempts are endless, and it keeps its turn', async ({ log }) => {
+    await beginFaxes(log, 'mails')
+    await log.append('mails', { type: 'Mail', payload: 'mail' })
+    const ordered = { orderBy: 'topic' }
+    const last = [...both, 'calls']
+    for (const topics of [both, last])
+      assertEqual((await work(log, topics, { ...mails, ...ordered })).handled, [])
+    const { handled } = await work(log, last, ordered)
+    assertEqual(
+      handled.filter((text) => text !== 'new'),
+      ['failed', 'postponed', 'mail'],
+    )
+    assertEqual(await log.topics(), ['mails'])
   })
 }
 

@@ -10,7 +10,8 @@
 -- The heir asks `was_finished` for each event of a backlog. So each row of `inherited` lists only a
 -- few open events, and an index finds the rows whose range has an id. A row stands for the events
 -- after `after_id` and up to `through_id` that are not in `open_ids`, and whose topic belongs to
--- each name in `within` and to none in `outside`.
+-- each name in `within` and to none in `outside`. A row whose `after_id`, `through_id` and only
+-- open id are equal stands for no event, and notes a begun job; see `note_begun_jobs`.
 --
 -- `updated_at` is 0 until a cursor has a position. cursor-topics.sql explains the names for topics.
 
@@ -181,6 +182,52 @@ begin
                 from goethe.stored_events e
                 where e.id = d.id and not goethe.matches(heir_query, e)
                 offset 0))));
+end $$;
+
+-- Notes the jobs that the sources with these numbers have begun, and that the query of their heir
+-- leaves out. A delivery must not lie beyond `read_id`, so `add_begun_jobs` adds them later.
+create function goethe.note_begun_jobs(c goethe.cursors, heir_query jsonb, numbers bigint[])
+returns void language plpgsql as $$
+begin
+  insert into goethe.inherited (cursor, within, after_id, through_id, open_ids)
+  select c.number, array[c.topics], d.id, d.id, array[d.id]
+  from goethe.deliveries d,
+    lateral (select * from goethe.stored_events where id = d.id offset 0) e
+  where d.cursor = any (numbers)
+    and not d.is_replay
+    and (d.attempts > 0 or d.is_suspect or d.went_back)
+    and not goethe.matches(heir_query, e);
+end $$;
+
+-- Adds deliveries for the noted jobs that the cursor has passed since `earlier_id`, and returns
+-- their number. `fate_of_unwanted` then decides on them.
+create function goethe.add_begun_jobs(c goethe.cursors, earlier_id bigint, out added int)
+language plpgsql as $$
+declare
+  e goethe.stored_events;
+begin
+  added := 0;
+  for e in
+    select noted.*
+    from goethe.inherited i,
+      lateral (select * from goethe.stored_events where id = i.through_id offset 0) noted
+    where goethe.id_range(i.cursor, i.after_id, i.through_id)
+        && goethe.id_range(c.number, earlier_id, c.read_id)
+      and i.after_id = i.through_id
+      and i.open_ids = array[i.through_id]
+      and i.through_id > earlier_id
+    order by noted.id
+  loop
+    continue when not goethe.reads(c.topics, e.topic)
+      or goethe.was_finished(c.number, e.topic, e.id);
+    if not exists (select from goethe.deliveries where cursor = c.number and id = e.id) then
+      perform goethe.add_delivery(c, e, false);
+      added := added + 1;
+    end if;
+    update goethe.deliveries set went_back = true where cursor = c.number and id = e.id;
+  end loop;
+  -- They belong before the later events that the cursor has just read.
+  if added > 0 and c.orders <> '{}' then perform goethe.renew_lanes(c); end if;
 end $$;
 
 -- Whether a cursor has begun behind an event that one of the sources with these numbers has not

@@ -246,7 +246,10 @@ begin
   end if;
   if sources <> '{}' then
     if is_new or not goethe.has_skipped_backlog(c, sources) then
-      if goethe.narrows_sources(request->'query', sources) then warning := 'narrowerHeir'; end if;
+      if goethe.narrows_sources(request->'query', sources) then
+        warning := 'narrowerHeir';
+        perform goethe.note_begun_jobs(c, request->'query', sources);
+      end if;
       c := goethe.inherit(c, sources, is_new);
     else
       warning := 'startedTooLate';

@@ -25,8 +25,8 @@ export function narrowerHeirWarning(consumer: string, topics: string): string {
   return warningText(
     'GOETHE_NARROWER_MATCH',
     `Consumer '${consumer}' of ${describeTopics(topics)} inherits from other topics, and its 'match' may leave out ` +
-      'events that this name has wanted there. It passes over those events, even unfinished retries, and makes no ' +
-      'dead letters of them. To get them, move the cursor back and start a worker with the earlier query',
+      'events that this name has wanted there. It passes over those that it has never delivered. ' +
+      'To get them, move the cursor back and start a worker with the earlier query',
   )
 }
 

@@ -33,6 +33,7 @@ import {
   startedTooLateWarning,
   waitsForWorkersWarning,
 } from '../../../contract/consumer/consumer-warnings.js'
+import { queriesWithBegunJobs, unwantedBegunJobs } from './begun-jobs.js'
 import type { InheritanceTurns } from './inheritance-turns.js'
 import { InterruptedEvents } from '../queries/interrupted-events.js'
 import { hasInherited } from '../dead-letters/letter-owners.js'
@@ -264,6 +265,8 @@ async function storeInheritance(
   if (added !== undefined) starts.push(added.ranges[0]!.toId)
   const lowest = starts.reduce((one, other) => (one < other ? one : other))
   const start: CheckedPosition = lowest === 0n ? { type: 'start' } : { type: 'id', id: lowest + 1n }
+  const narrowed = sources.filter((source) => isNarrower(heir, source))
+  const begun = await Promise.all(narrowed.map((one) => unwantedBegunJobs(context, one, heir)))
   let isStored = false
   await placeCursor(context, topics, consumer, start, (before, place): CursorRecord => {
     isStored = !isOver()
@@ -284,6 +287,7 @@ async function storeInheritance(
       ...strongestHold([before, ...sources.map(({ record }) => record)]),
       paused: before.paused ?? sources.find(({ record }) => record.paused)?.record.paused,
       inherited: inheritedAfter(inherited, placed.id),
+      queries: queriesWithBegunJobs(placed, begun.flat()),
     }
   })
   return isStored

@@ -3,6 +3,7 @@
  *
  * - Their first attempt was postponed, and does not count. Their handlers have begun, so a narrower query must not pass
  *   over them as it does with new events.
+ * - They have begun under the consumer's earlier topics, and its queries leave them out; see `begun-jobs.ts`.
  * - They wait after a crash, and not after a failure; see `crash-backoff.ts`.
  */
 import {
