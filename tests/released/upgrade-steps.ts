@@ -54,7 +54,6 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     edits: [
       ...replacedWarningsOfWorkflows.filter((code) => !code.startsWith('WAIT_')),
       'NOT_AWAITED',
-      'REUSED_RUN_ERASED',
     ].map((code) => withoutAdvice(code, adviceOnWorkflows)),
   },
   {
@@ -85,7 +84,9 @@ export const upgradeSteps: readonly UpgradeStep[] = [
   },
   {
     title: 'Erase runs before you redact all topics',
-    edits: [withoutAdvice('RUNS_NOT_ERASED', adviceOnWorkflows)],
+    edits: ['RUNS_NOT_ERASED', 'REUSED_RUN_ERASED'].map((code) =>
+      withoutAdvice(code, adviceOnWorkflows),
+    ),
   },
   {
     title: 'Pass `skipTrimmed` to commands on trimmed topics',
@@ -215,6 +216,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       'GOETHE_UNSAFE_COMMAND',
       'GOETHE_NO_WILDCARD',
       'GOETHE_REDACTED_TAGS',
+      'GOETHE_REUSED_RUN_ERASED',
     ],
   },
 ]

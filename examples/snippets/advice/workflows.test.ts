@@ -64,19 +64,6 @@ follow('NOT_AWAITED', 'Await it', ({ log, follows }) =>
   }),
 )
 
-follow('REUSED_RUN_ERASED', 'Start it again', async ({ log, follows }) => {
-  const flows = define(log, { greet })
-  const data = { format: 2, workflow: 'greet', version: 1, tags }
-  await log.append('workflows', { type: 'Started', tags: ['run:one', 'about:user:1'], data })
-  await drain(flows)
-  const start = () => flows.start('greet', 'one', undefined, { reuse: 'ended' })
-  if (!follows) await start()
-  await flows.erase('user:1')
-  await start()
-  await drain(flows)
-  expect(await flows.result('one')).toBe('hello')
-})
-
 follow('RUNS_NOT_ERASED', 'erase(tag)', async ({ log, follows }) => {
   const flows = await runOnce(log, greet)
   await log.append('users', { type: 'Joined', tags })

@@ -1,18 +1,47 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { fail, minute, paid, setUp, warningsWith } from '../../tests-support/set-up.js'
+import { fail, minute, paid, setUp } from '../../tests-support/set-up.js'
 
-test("the erasure of a run of release 0.13 warns if it takes another person's run", async () => {
-  const warnings = warningsWith('GOETHE_REUSED_RUN_ERASED')
-  const { log, deploy } = await setUp(inMemory)
-  const { flows } = await deploy({ render: () => 1 })
-  const data = { format: 2, workflow: 'render', version: 1, tags: ['user:1'] }
-  await log.append('workflows', { type: 'Started', tags: ['run:r', 'about:user:1'], data })
-  await flows.result('r')
-  await flows.run('render', 'r', undefined, { tags: ['user:2'], reuse: 'ended' })
-  await flows.erase('user:1')
-  expect(warnings).toEqual([expect.stringContaining("erases run 'r'")])
-})
+test.each([
+  ['waiting', 60],
+  ['completed', 0],
+])(
+  "the erasure of a run of release 0.13 refuses to take another person's %s run",
+  async (state, minutes) => {
+    const { log, deploy } = await setUp(inMemory)
+    const { flows, worker, pass } = await deploy({
+      async render(run, [name, rest]: [string, number]) {
+        if (rest > 0) await run.sleep('rest', rest * minute)
+        return name
+      },
+    })
+    const data = {
+      format: 2,
+      workflow: 'render',
+      version: 1,
+      input: ['lotte', 0],
+      tags: ['user:1'],
+    }
+    await log.append('workflows', { type: 'Started', tags: ['run:r', 'about:user:1'], data })
+    expect(await flows.result('r')).toBe('lotte')
+    await pass(10 * minute)
+    await flows.start('render', 'r', ['albert', minutes], { tags: ['user:2'], reuse: 'ended' })
+    await worker.idle()
+
+    await expect(flows.erase('user:1')).rejects.toMatchObject({
+      code: 'GOETHE_CONFLICT',
+      message: expect.stringMatching(/present run 'r'.*sweep/u),
+    })
+    expect(await flows.describe('r')).toMatchObject({ state })
+
+    await flows.sweep({ keepMs: 5 * minute })
+    await flows.erase('user:1')
+    const events = await log.read('workflows').toArray()
+    expect(events.map((event) => event.text()).join()).not.toContain('lotte')
+    await pass(minutes * minute)
+    expect(await flows.result('r')).toBe('albert')
+  },
+)
 
 test.each([
   ['delayed', 0],

@@ -1,5 +1,6 @@
 /** A redaction alone would miss the result of a step that is still running. So an erasure ends its runs first. */
-import { checkLabel, warn } from '@goethe/core/internal'
+import { GoetheError } from '@goethe/core'
+import { checkLabel } from '@goethe/core/internal'
 import { UnknownRunError, erasure } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
 import {
@@ -61,10 +62,13 @@ async function eraseRuns(job: Job, found: readonly Target[]): Promise<void> {
   for (const target of found) erased.set(nameOf(target), target)
   const targets = [...erased.values()].slice(known)
   if (targets.length === 0) return
+  await inParallel(
+    targets.filter(({ use }) => use === undefined),
+    ({ id }) => refuseReusedId(job, id),
+  )
   const children = new Set<string>()
   await inParallel(targets, async (target) => {
     const { id, use } = target
-    if (use === undefined) await warnOfReusedId(job, id)
     await endRun(journal, id, erasure, use).catch((error: unknown) => {
       if (!(error instanceof UnknownRunError)) throw error
     })
@@ -86,16 +90,16 @@ function nameOf(target: Target): string {
 }
 
 /** Releases up to 0.13 store runs without the tag `use:`. A redaction finds one only by its id, and cannot spare a later run. */
-async function warnOfReusedId({ journal, tag }: Job, id: string): Promise<void> {
+async function refuseReusedId({ journal, tag }: Job, id: string): Promise<void> {
   const { use, entries, isErased } = await journal.load(id)
   if (use === undefined || isErased) return
   const tags = new Set([...aboutTags([tag]), waitTag(tag)])
   if (entries.some((entry) => useOf(entry) === use && entry.tags.some((own) => tags.has(own))))
     return
-  warn(
-    'GOETHE_REUSED_RUN_ERASED',
-    `The erasure also ends and erases run '${id}', because release 0.13 or earlier has stored a run with this id that was about the tag. Start it again if it had not finished`,
-    { scope: journal, subject: id },
+  throw new GoetheError(
+    'GOETHE_CONFLICT',
+    `The erasure would also erase the present run '${id}', which is not about the tag, because release 0.13 or earlier has stored a run with this id that was. ` +
+      "Repeat the call after a sweep has removed that earlier run. To remove it now, call sweep() with a 'keepMs' below the time since its end, which also removes the other runs that have ended before",
   )
 }
 
