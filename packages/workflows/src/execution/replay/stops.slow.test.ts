@@ -82,6 +82,20 @@ const plainCatch = {
   says: /goes on to 'refund'.*'force'.*cancel the run again/u,
 }
 
+/** It takes the cancellation for the failure of an optional operation, and goes on to a wait. */
+const catchAll = {
+  job: (the: Context) =>
+    withFinally(
+      rest(the)
+        .catch((error: unknown) => (the.release === 2 ? Promise.reject(error) : undefined))
+        .then(() => the.run.waitFor('paid', paid)),
+      () => refund(the),
+    ),
+  cause: ['cancel'] as Move[],
+  says: /goes on to 'paid'.*throw the cancellation again.*'force'.*cancel the run again/u,
+  end: 'cancelled: refund',
+}
+
 const forgetful = {
   job: async ({ act, release }: Context) => {
     const payment = act('pay')
@@ -176,6 +190,8 @@ const cases: Record<keyof typeof stops | 'foreignPromise' | 'largeResult', Case[
     { ...plainCatch, remedy: ['force'], end: 'cancelled: refund' },
     { ...plainCatch, remedy: corrected, end: 'cancelled: refund' },
     { ...plainCatch, remedy: ['cancel'], end: 'cancelled: ' },
+    { ...catchAll, remedy: [...corrected, 'force'] },
+    { ...catchAll, remedy: ['force', 'cancel'] },
     {
       ...plainCatch,
       job: (the) => Promise.all([rest(the), plainCatch.job(the)]),
