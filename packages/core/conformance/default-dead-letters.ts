@@ -127,6 +127,22 @@ function ageTests({ test }: Suite): void {
     assertEqual((await log.describe('mails/dead-letters')).count, 0)
   })
 
+  test(
+    'expire with the limit of their shared topic',
+    { needs: ['clock', 'inProcess'] },
+    async (subject) => {
+      const { log, clock, inProcess } = subject
+      await log.setRetention('dead-letters', { ageMs: 60_000 })
+      await log.append('session-1', 'bad')
+      await inProcess.enforceRetention()
+      await giveUp(log, '*', 1)
+      assertEqual(texts(await eventsOf(log, 'dead-letters')), ['bad'])
+      clock.advance(120_000)
+      await inProcess.enforceRetention()
+      assertEqual(texts(await eventsOf(log, 'dead-letters')), [])
+    },
+  )
+
   test('keep an age limit of their own, and a named topic gets none', async ({ log }) => {
     await log.setRetention('mails', { ageMs: dayMs })
     await log.setRetention('mails/dead-letters', { ageMs: 9 * dayMs })
