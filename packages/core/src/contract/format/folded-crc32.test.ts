@@ -14,8 +14,8 @@ for (let at = 0, state = 1; at < noise.length; at++) {
 }
 
 const nearBounds = fc
-  .tuple(fc.constantFrom(1, 2, 8, 9, 10, 16), fc.integer({ min: -17, max: 17 }))
-  .map(([times, more]) => times * foldedBytesMin + more)
+  .tuple(fc.constantFrom(0, 128 * 1024, 256 * 1024), fc.nat(2), fc.integer({ min: -17, max: 17 }))
+  .map(([steps, times, more]) => Math.max(steps + times * foldedBytesMin + more, 1))
 
 it('is the CRC-32 of zlib for any length, offset and seed', () => {
   const length = fc.oneof(nearBounds, fc.integer({ min: 1, max: 390_000 }))
@@ -29,7 +29,7 @@ it('is the CRC-32 of zlib for any length, offset and seed', () => {
   )
 })
 
-it('leaves 4,800 bytes of a full block to the other CRC-32', () => {
+it('leaves 608 bytes of a full block to the other CRC-32', () => {
   const table = tableCrc32()
   let read = 0
   const folded = foldedCrc32((bytes, seed) => {
@@ -38,7 +38,7 @@ it('leaves 4,800 bytes of a full block to the other CRC-32', () => {
   })!
   const block = noise.subarray(0, 128 * 1024)
   expect(folded(block, 0)).toBe(zlibCrc32(block))
-  expect(read).toBe(4800)
+  expect(read).toBe(608)
 })
 
 it('is missing in a runtime without WebAssembly', () => {

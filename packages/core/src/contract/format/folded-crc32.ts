@@ -2,9 +2,10 @@
  * A CRC-32 for large inputs, more than twice as fast as that of zlib in Node.js. Without it, batches and scans of
  * events of 1 KiB lose about a sixth of their rate.
  *
- * x^300 + x^155 + x^117 + x^89 + 1 is a multiple of the CRC's polynomial, also with x^128 in place of x. So a
- * word of 16 bytes can be cleared by adding it to four later words, and the CRC stays the same (the method
- * Chorba). A loop of WebAssembly clears all but the last 300 words, and another CRC-32 reads only those.
+ * x^300 + x^155 + x^117 + x^89 + 1 is a multiple of the CRC's polynomial, also with x^16 in place of x. So a
+ * word of 16 bytes can be cleared by adding it to four places up to 600 bytes later, and the CRC stays the same (the
+ * method Chorba). A loop of WebAssembly clears all but the last bytes, and another CRC-32 reads only those. That rest
+ * is short, because each slice of a block pays for it.
  */
 
 /** Continues from `seed`, the CRC-32 of what came before. */
@@ -19,11 +20,12 @@ declare const WebAssembly: {
 }
 
 const wordBytes = 16
-const exponents = [0, 89, 117, 155]
-const restBytes = 300 * wordBytes
+/** How far a word lies before each of the places to which it is added. */
+const distances = [0, 89, 117, 155].map((exponent) => (300 - exponent) * 2)
+const restBytes = Math.ceil(distances[0]! / wordBytes) * wordBytes
 
 /** Fewer bytes are not worth the copy. */
-export const foldedBytesMin = 16 * 1024
+export const foldedBytesMin = 3 * 1024
 const stepBytesMax = 128 * 1024
 
 /** The memory has zeros, the words of a step but the last ones, zeros again, and at `restAt` those last words. */
@@ -37,22 +39,29 @@ export function foldedCrc32(plain: Crc32): Crc32 | undefined {
   const { buffer } = exports.memory
   const memory = new Uint8Array(buffer)
   const view = new DataView(buffer)
-  const rest = new Uint8Array(buffer, restAt, restBytes)
+  // The bytes behind the last whole word belong to the rest, which saves a call.
+  const rests = Array.from(
+    { length: wordBytes },
+    (_, more) => new Uint8Array(buffer, restAt, restBytes + more),
+  )
+  const step = (bytes: Uint8Array, seed: number): number => {
+    if (bytes.length < foldedBytesMin) return plain(bytes, seed)
+    const cleared = (bytes.length & -wordBytes) - restBytes
+    memory.set(bytes, restBytes)
+    memory.copyWithin(restAt, restBytes + cleared, restBytes + bytes.length)
+    memory.fill(0, restBytes + cleared, 2 * restBytes + cleared)
+    // With the seed in the first word, the CRC begins at zero, and cleared words do not change it.
+    view.setInt32(restBytes, view.getInt32(restBytes, true) ^ ~seed, true)
+    exports.fold(0, cleared, restBytes)
+    exports.fold(cleared, cleared + restBytes, restAt)
+    return plain(rests[bytes.length % wordBytes]!, 0xffffffff)
+  }
   return (bytes, seed) => {
+    if (bytes.length <= stepBytesMax) return step(bytes, seed)
     let crc = seed
-    let at = 0
-    while (bytes.length - at >= foldedBytesMin) {
-      const cleared = (Math.min(bytes.length - at, stepBytesMax) & -wordBytes) - restBytes
-      memory.set(bytes.subarray(at, (at += cleared)), restBytes)
-      memory.fill(0, restBytes + cleared, 2 * restBytes + cleared)
-      rest.set(bytes.subarray(at, (at += restBytes)))
-      // With the seed in the first word, the CRC begins at zero, and cleared words do not change it.
-      view.setInt32(restBytes, view.getInt32(restBytes, true) ^ ~crc, true)
-      exports.fold(0, cleared, restBytes)
-      exports.fold(cleared, cleared + restBytes, restAt)
-      crc = plain(rest, 0xffffffff)
-    }
-    return plain(bytes.subarray(at), crc)
+    for (let at = 0; at < bytes.length; at += stepBytesMax)
+      crc = step(bytes.subarray(at, at + stepBytesMax), crc)
+    return crc
   }
 }
 
@@ -93,7 +102,7 @@ function foldCode(): number[] {
     [0xfd, 0x0b, 4, 0],
   ]
   const [isLess, repeatIf, end] = [[0x49], [0x0d, 0], [0x0b]]
-  const sum = exponents.flatMap((exponent) => [...load(from, exponent * wordBytes), ...xor])
+  const sum = distances.flatMap((distance) => [...load(from, restBytes - distance), ...xor])
   return [
     [loop, get(target), load(target, 0), sum, store],
     [advance(target), advance(from)],
