@@ -100,6 +100,24 @@ describe('behind a gateway', () => {
       expect([streams.mock.calls.length, await position()]).toEqual([1, 3])
     },
   )
+
+  it.for([
+    { deadlineMs: 30_000, commits: 100 },
+    { deadlineMs: 4000, commits: 1 },
+  ])('$commits dropped commits go on within $deadlineMs ms', async ({ deadlineMs, commits }) => {
+    const { commit, gateway, clock, streams, position } = await startStreaming(
+      { deadlineMs },
+      {},
+      true,
+    )
+    const write = vi.spyOn(streams.mock.results[0]!.value, 'write')
+    gateway.drop('up')
+    const lost = Array.from({ length: commits }, (_, at) => codeOf(commit(at + 2)))
+    await expect.poll(() => write.mock.calls.length).toBeGreaterThan(0)
+    clock.advance(deadlineMs / 2)
+    expect(new Set(await Promise.all(lost))).toEqual(new Set(['OK']))
+    expect(await position()).toBe(commits + 1)
+  })
 })
 
 it('a stream outlasts the pauses between bursts of calls', async () => {
@@ -109,6 +127,13 @@ it('a stream outlasts the pauses between bursts of calls', async () => {
     await repeat(3, seek)
   })
   expect([streams.mock.calls.length, unary()]).toEqual([1, []])
+})
+
+it('a client that leaves its idle streams open counts as no failure', async () => {
+  const { client, proxy, endedStreams } = await startStreaming({})
+  await client.append('orders', 'a')
+  proxy.cut()
+  await expect.poll(() => endedStreams.toSorted()).toEqual(['AppendStream OK', 'ReadPages OK'])
 })
 
 it('a slow commit runs once, and holds up no other call', async () => {
@@ -127,15 +152,17 @@ it('a slow commit runs once, and holds up no other call', async () => {
 })
 
 it('a deadline holds to the millisecond', async () => {
-  const { commit, clock, unary } = await startStreaming({
-    deadlineMs: 10_100,
-    pingTimeoutMs: 60_000,
-  })
+  const { commit, clock, streams, unary } = await startStreaming({ deadlineMs: 10_100 })
   const held = holdCommits()
   const ended = vi.fn<(code: string) => void>()
   const late = codeOf(commit(2)).then(ended)
   await held.stored()
-  clock.advance(10_099)
+  await repeat(10, async () => {
+    const answer = new Promise((resolve) => streams.mock.results[0]!.value.once('data', resolve))
+    clock.advance(1000)
+    await answer
+  })
+  clock.advance(99)
   await held.stored()
   expect(ended).not.toHaveBeenCalled()
   clock.advance(1)

@@ -56,6 +56,8 @@ export async function start(
   const metrics = new Metrics()
   const recorded: string[] = []
   metrics.request = (_, method) => (code) => void recorded.push(`${method} ${code}`)
+  const endedStreams: string[] = []
+  metrics.stream = (_, method) => (code) => void endedStreams.push(`${method} ${code}`)
   const runningCalls = new RunningCalls(serverClock)
   const context = {
     identify,
@@ -94,6 +96,7 @@ export async function start(
     identify,
     runningCalls,
     recorded,
+    endedStreams,
     seek: (sequence = 1) => client.seek('orders', sequence),
     commit: (sequence: number) => cursor.commit(events[sequence - 1]!),
     position: async () => (await log.cursor('orders', 'billing').position())?.sequence,

@@ -30,13 +30,18 @@ export interface StreamCall extends Call {
 /** The parts of grpc-js streams that this server uses. */
 export type OutgoingStream = SurfaceCall & Writable & { readonly cancelled: boolean }
 
+interface StreamOptions extends Pick<RunningCall, 'outlivesExpiry'> {
+  /** True if a client keeps it open for later calls, so that it is no failure if the client's process ends. */
+  readonly isShared?: boolean
+}
+
 /** Runs the work of a stream, and ends the stream with its result. */
 export function serveStream<Stream extends OutgoingStream>(
   context: ServerContext,
   method: string,
   stream: Stream,
   work: (call: StreamCall) => Promise<void>,
-  { outlivesExpiry }: Pick<RunningCall, 'outlivesExpiry'> = {},
+  { outlivesExpiry, isShared }: StreamOptions = {},
 ): void {
   const record = new CallRecord(context, method, 'stream', stream.metadata)
   const controller = new AbortController()
@@ -75,6 +80,7 @@ export function serveStream<Stream extends OutgoingStream>(
         stream.end()
       },
       (error: unknown) => {
+        if (isShared && stream.cancelled) return record.ok()
         // The caller gets the reason why the signal fired, not the error that the signal caused.
         const { aborted, reason } = controller.signal
         stream.emit('error', serviceError(record.failed(aborted ? reason : error)))
