@@ -1,5 +1,4 @@
-import type { DeadLetterOrigin, StoredEvent } from './answers.js'
-import type { CursorName } from './cursors.js'
+import type { Cursor, DeadLetterOrigin, StoredEvent } from './answers.js'
 
 /** The cursor that notes which dead letters were retried or discarded. It has no workers. */
 export const replayConsumer = 'dead-letter-replay'
@@ -11,6 +10,10 @@ export function originOf({ metadata }: StoredEvent): DeadLetterOrigin | undefine
 }
 
 /** The consumer that has given the event up. */
-export function consumerOf({ topic, consumer, consumerTopics }: DeadLetterOrigin): CursorName {
+export function consumerOf({
+  topic,
+  consumer,
+  consumerTopics,
+}: DeadLetterOrigin): Pick<Cursor, 'topic' | 'consumer'> {
   return { topic: consumerTopics ?? topic, consumer }
 }

@@ -1,7 +1,6 @@
 /** The same read as a program or a terminal would do it. */
 import type { LogStatus } from '../server/answers.js'
-import { eventsPath } from './event-filter.js'
-import type { LimitedRead } from './page-reads.js'
+import { type LimitedRead, eventsPath } from './event-filter.js'
 import { positionCode } from './position-code.js'
 
 /** `origin` is where the server is, as the browser knows it. */

@@ -9,9 +9,9 @@ import {
   serverOptions,
   typeScriptCode,
 } from './commands.js'
-import type { EventRead } from './event-filter.js'
+import type { EventRead, LimitedRead } from './event-filter.js'
 import { type Page, pageSize } from './event-pages.js'
-import { type LimitedRead, readsOf } from './page-reads.js'
+import { readsOf } from './page-reads.js'
 
 interface CopyMenuProps {
   readonly read: EventRead | undefined

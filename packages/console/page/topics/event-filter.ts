@@ -34,6 +34,10 @@ export interface EventRead extends EventChoice, Period {
   readonly end?: string | undefined
 }
 
+export interface LimitedRead extends EventRead {
+  readonly limit: number
+}
+
 export function filterOf(selector: Selector, query: Readonly<Record<string, string>>): EventFilter {
   return {
     ...selector,

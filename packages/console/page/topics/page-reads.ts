@@ -1,12 +1,8 @@
 /** Finds the reads that give exactly the rows of a page, also after more events have arrived. */
 import { idText } from '../server/ids.js'
 import { beginOfTime } from '../server/places.js'
-import type { EventRead } from './event-filter.js'
+import type { EventRead, LimitedRead } from './event-filter.js'
 import type { Found } from './timeline.js'
-
-export interface LimitedRead extends EventRead {
-  readonly limit: number
-}
 
 /** No single read has both the events of a tag and their dead letters. So those of each dead-letter topic follow the others. */
 export function readsOf(read: EventRead, found: readonly Found[]): LimitedRead[] {

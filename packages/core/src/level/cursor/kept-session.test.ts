@@ -54,7 +54,7 @@ test.for([1, 2, 3])(
     }
     await using earlier = await EventLog.open(new MemoryLevel(), { clock })
     const { session } = await own(earlier)
-    await clock.advance(1000)
+    clock.advance(1000)
     await using log = await EventLog.open(new MemoryLevel(), { clock })
     const present = await own(log)
     const [event] = await log.cursor('orders', 'mailer', { session }).read().toArray()
