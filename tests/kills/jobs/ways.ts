@@ -17,6 +17,11 @@ import { startServerProcess } from '../../server/server-process.js'
 export const ways = ['directory', 'shared', 'grpc', 'http', 'postgres', 'cluster'] as const
 export type Way = (typeof ways)[number]
 
+/** Whether a single worker has the log in its own process. */
+export function isEmbedded(way: Way): boolean {
+  return way === 'directory' || way === 'shared'
+}
+
 export interface Target {
   readonly way: Way
   /** The path of a directory, the address of a server or a database, or those of a cluster with commas between them. */
@@ -38,7 +43,7 @@ export async function provide(way: Way, folder: string): Promise<Provided> {
     target: { way, address },
     [Symbol.asyncDispose]: async () => owner?.[Symbol.asyncDispose](),
   })
-  if (way === 'directory' || way === 'shared') return provided(data)
+  if (isEmbedded(way)) return provided(data)
   if (way === 'postgres') {
     assert.ok(hasPostgres, "Install Debian's package postgresql")
     const database = await PostgresServer.start()
