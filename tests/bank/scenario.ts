@@ -83,7 +83,10 @@ export class Scenario {
     try {
       const end = await this.#round(1)
       const reusesId = !this.#isSaga && this.#random.chance(0.1)
-      return reusesId && this.#findings.faults.size === 0 ? await this.#round(2) : end
+      if (!reusesId || this.#findings.faults.size > 0) return end
+      // `reuse` does not replace a stopped run.
+      const { error } = await this.#flows.describe(id)
+      return error?.name === 'Stopped' ? end : await this.#round(2)
     } finally {
       if (this.#findings.faults.size > 0) await this.#deployment.traceJournal()
       await this.#deployment.kill()
