@@ -1,7 +1,7 @@
 /** The index of release 0.13 answers at once, and the store replaces it in the background. */
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { EventLog, type LogEvent } from '@goethe/core'
+import { EventLog, GoetheError, type LogEvent } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { copyAtOnce } from '../../../core/tests-support/copy-at-once.js'
@@ -139,6 +139,23 @@ it('a short process stores its part of the build if its reads have needed slices
   const { start, builtTo } = await stateOf(folder.path)
   expect(start).toBe('!commits!')
   expect(builtTo).not.toBe(Buffer.from(start!).toString('hex'))
+})
+
+it('short processes finish the build, also once their blocks have slices', async () => {
+  await using folder = await outdated()
+  const seekAndClose = async (): Promise<void> => {
+    await using reader = await open(folder.path)
+    for (let round = 0; round < 200; round++) await reader.log.seek('zones', 250)
+  }
+  const complete = vi.spyOn(DerivedIndex.prototype, 'complete').mockImplementation(() => {
+    throw new GoetheError('GOETHE_CLOSED', 'The process ends before the last step')
+  })
+  while (complete.mock.calls.length === 0) await seekAndClose()
+  complete.mockRestore()
+  while ((await stateOf(folder.path)).builtTo !== undefined) await seekAndClose()
+  await using later = await open(folder.path)
+  expect(later.index.hasCommits).toBe(true)
+  expect(await assertAnswers(later)).toBeLessThan(5000)
 })
 
 it('verify compares an outdated index with the blocks', async () => {

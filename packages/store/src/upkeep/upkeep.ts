@@ -1,4 +1,5 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
+import { setTimeout as delay } from 'node:timers/promises'
 import { GoetheError } from '@goethe/core'
 import { type BackgroundJob, Serial } from '@goethe/core/internal'
 import type { FileProblem } from '../damage.js'
@@ -34,6 +35,9 @@ const quietWritesMax = 10
 /** Each step may read and copy a segment, and the caller waits. */
 const closingStepsMax = 2
 
+/** Busy reads leave the build of the event index few steps. Without this time, it would need hundreds of short processes. */
+const closingBuildMs = 250
+
 export class Upkeep {
   readonly checkpoints: Checkpoints
   readonly #parts: StoreParts
@@ -64,6 +68,7 @@ export class Upkeep {
   /** The last group at the last look for a pause; undefined while this process has only read. */
   #seenGroup: number | undefined
   #tidiedGroup = 0
+  #isBuildNeeded = false
 
   constructor(parts: StoreParts, state: StoreState, onDamage: (error: GoetheError) => void) {
     this.#parts = parts
@@ -149,7 +154,8 @@ export class Upkeep {
 
   /** Begins the build of the event index now, because reads need it. */
   noteOutdatedEventIndex(): void {
-    if (this.#keepsIndex) this.#buildJob.begin()
+    this.#isBuildNeeded = this.#keepsIndex
+    if (this.#isBuildNeeded) this.#buildJob.begin()
   }
 
   /** Runs were added or discarded. */
@@ -225,6 +231,10 @@ export class Upkeep {
     if (this.#unusedBytes >= segmentBytes / 16) await this.#free('busy').catch(warn('free space'))
     if (this.#seenGroup !== undefined)
       await this.#free('quiet', closingStepsMax).catch(warn('free space'))
+    if (this.#isBuildNeeded) {
+      const { signal } = this.#closing
+      await Promise.race([this.#buildJob.ended(), delay(closingBuildMs, undefined, { signal })])
+    }
     this.#closing.abort(
       new GoetheError('GOETHE_CLOSED', `The store in ${directory.path} is closed`),
     )
