@@ -3,6 +3,7 @@
  * topics of the next blocks. The entries and the index must agree on each block, so a missing one of either kind makes
  * the page fail.
  */
+import type { Block } from '../../contract/format/block.js'
 import type { CommitNames } from '../format/commit-names.js'
 import { guessCommit } from '../legacy/guessed-commits.js'
 import { type TopicFilter, matches } from '../state/recent.js'
@@ -10,6 +11,7 @@ import type { EventIndex, IndexedBlock, IndexedValue } from '../store/event-inde
 import { readBlock, readCommit } from '../store/indexed-reads.js'
 import type { Store } from '../store/store.js'
 import { pageTopicsMax, shortReadBlocksMax, smallBlockBytes } from '../tuning.js'
+import type { BlockCache } from './block-cache.js'
 import type { Page } from './page.js'
 
 /** To read an entry costs about as much as to pass so many of its names. */
@@ -18,13 +20,17 @@ const namesPerEntry = 4
 export class CommitWalk {
   readonly #store: Store
   readonly #index: EventIndex
+  readonly #cache: BlockCache
   readonly #page: Page
   readonly #filter: TopicFilter
   /** The entries that it has read, and the blocks of other topics that it has passed, in units of the latter. */
   #cost = 0
+  /** The block that has led to the last entry. A forward page begins with it. */
+  #first: IndexedBlock | null | undefined
 
-  constructor(store: Store, page: Page, filter: TopicFilter) {
+  constructor(store: Store, cache: BlockCache, page: Page, filter: TopicFilter) {
     this.#store = store
+    this.#cache = cache
     this.#index = store.eventIndex!
     this.#page = page
     this.#filter = filter
@@ -63,7 +69,7 @@ export class CommitWalk {
   /** The first entry with a key from this id on; null if there is none. */
   #commitAt(id: bigint, lastId: bigint): CommitNames | null | undefined {
     const index = this.#index
-    const block = index.blockAt(undefined, id, false)
+    const block = (this.#first = index.blockAt(undefined, id, false))
     const commit = index.hasCommits ? index.commitAt(id, false) : block
     if (block === undefined || commit === undefined) return undefined
     if (commit === null) return block === null ? null : undefined
@@ -103,16 +109,25 @@ export class CommitWalk {
 
   #addBlock(topic: string, lastId: bigint, from: bigint, end: bigint): boolean {
     const page = this.#page
-    const found = this.#index.blockAt(undefined, lastId, false)
-    if (found?.lastId !== lastId || found.isMerged) return false
-    if (found.count === 1 || (found.count === 0 && found.length <= smallBlockBytes)) {
-      if (page.left > shortReadBlocksMax) return false
-      const block = readBlock(this.#store, topic, found)
-      if (block === undefined) return false
-      const isWithin = !page.endsBefore(lastId) && (!page.read.reverse || lastId <= from)
-      if (block.count === 1) return !isWithin || page.addLone(block)
-    }
-    return page.addTopics([topic], from, end)
+    const block = this.#loneBlock(topic, lastId)
+    if (block === null) return page.addTopics([topic], from, end)
+    if (block === undefined || page.left > shortReadBlocksMax) return false
+    const isWithin = !page.endsBefore(lastId) && (!page.read.reverse || lastId <= from)
+    return !isWithin || page.addLone(block)
+  }
+
+  /** The block that ends with this id; null if it has several events. */
+  #loneBlock(topic: string, lastId: bigint): Block | null | undefined {
+    const cached = this.#cache.blockEndingAt(lastId)
+    if (cached?.count === 1 && cached.topic === topic) return cached
+    const found =
+      this.#first?.lastId === lastId ? this.#first : this.#index.blockAt(undefined, lastId, false)
+    if (found?.lastId !== lastId || found.isMerged) return undefined
+    if (found.count > 1 || (found.count === 0 && found.length > smallBlockBytes)) return null
+    const block = readBlock(this.#store, topic, found)
+    if (block?.count !== 1) return block && null
+    this.#cache.offer(undefined, block)
+    return block
   }
 
   #addMerged(names: CommitNames, id: bigint, end: bigint): boolean {
