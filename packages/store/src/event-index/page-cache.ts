@@ -1,8 +1,8 @@
 import { checksumWord, pageWords } from '../format/run-format.js'
 import { Pace } from '../system/pace.js'
 
-/** The pages take up to 6 MiB, which cover the slices of 250 to 500 MB of events. */
-const slots = 4096
+/** The pages take up to 24 MiB, which cover the slices of 1 to 2 GB of events, or 250,000 lone events. */
+const slots = 16_384
 
 /** One allocation costs as much as the read of a page. */
 const slotsPerBuffer = 32
@@ -20,14 +20,16 @@ interface Slot {
 export class PageCache {
   /** Decides whether the others are read at once. */
   readonly pace = new Pace(2)
-  readonly #slots = new Array<Slot | undefined>(slots).fill(undefined)
+  readonly #slots: (Slot | undefined)[] = []
   #buffer = new ArrayBuffer(0)
   #usedBytes = 0
   #pages = 0
 
   /** Returns the number of a new run's first page. Neighbours get different slots, so a small index fits whole. */
   addRun(pages: number): number {
-    return (this.#pages += pages) - pages
+    this.#pages += pages
+    while (this.#slots.length < Math.min(this.#pages, slots)) this.#slots.push(undefined)
+    return this.#pages - pages
   }
 
   slotOf(page: number): Slot {
