@@ -63,6 +63,7 @@ export class TopicWalk {
     if (!stored.hasSlices) return this.#whole(stored)
     if (has(this.#slice, sequence)) return this.#slice
     if (has(this.#earlierSlice, sequence)) return this.#earlierSlice
+    if (this.#cache.wantsWhole(this.state)) return this.#whole(stored)
     const { lastId, count } = stored
     const at = sequence - (stored.lastSequence - count + 1)
     const from = reverse ? Math.max(at + 1 - needed, 0) : at
@@ -96,6 +97,7 @@ export class TopicWalk {
     if (!stored.hasSlices) return this.#whole(stored)
     const slice = this.#slice
     if (slice !== undefined && slice.firstId <= id && id <= slice.lastId) return slice
+    if (this.#cache.wantsWhole(this.state)) return this.#whole(stored)
     const index = this.#store.eventIndex!
     const end = index.edgeOf(stored, id, 1, false)
     return this.#read(stored, end && index.edgeOf(stored, end.id - 1n, end.index, true), end)
@@ -160,7 +162,8 @@ export class TopicWalk {
     if (cached !== undefined) return (this.#near = cached)
     const block = (this.#near = readBlock(this.#store, state.topic, stored))
     this.reads++
-    if (block !== undefined) this.#cache.offer(state, block)
+    // A block with slices is read whole only if the cache has asked for it.
+    if (block !== undefined) this.#cache.offer(state, block, stored.hasSlices)
     return block
   }
 
