@@ -1,4 +1,4 @@
-# A tag such as v0.13.0 releases that version to npm and to a registry of images. CONTRIBUTING.md tells what
+# A tag such as v0.14.0 releases that version to npm and to a registry of images. CONTRIBUTING.md tells what
 # to do before.
 name: release
 on:
