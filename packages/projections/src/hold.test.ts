@@ -84,6 +84,31 @@ test.for([true, undefined])(
   },
 )
 
+test.for([true, false])(
+  'a signal ends the wait of catchUp for the move of the hold; running: %s',
+  async (isRunning) => {
+    await using projection = holding({ hold: undefined })
+    if (isRunning) void projection.run()
+    await projection.catchUp()
+    const upTo = await log.append('orders', 'c')
+    const stop = new AbortController()
+    const cursor = log.cursor('orders', 'projection-tally', { hold: 'bounded' })
+    let unblock!: () => void
+    const blocked = new Promise<void>((resolve) => (unblock = resolve))
+    const seek = async (position: { after: bigint }): Promise<void> => {
+      stop.abort()
+      await blocked
+      await cursor.seek(position)
+    }
+    vi.spyOn(log, 'cursor').mockReturnValueOnce({ seek } as never)
+    await projection.catchUp({ upTo, signal: stop.signal })
+    expect([await projection.lag(), await leftByTrim()]).toEqual([0, ['c']])
+    unblock()
+    await projection.close()
+    expect(await leftByTrim()).toEqual([])
+  },
+)
+
 test('concurrent calls share the moves that release what another instance has applied', async () => {
   await using projection = holding()
   await projection.catchUp()

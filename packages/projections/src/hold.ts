@@ -5,12 +5,13 @@
  * Without the option, the hold is bounded. A projection that may only read must still work, so a failure of that hold is
  * no error. It excuses no trim either, because events can go in spite of it.
  */
-import { type BasicLogApi, isGoetheError } from '@goethe/core'
+import { type AbortSignalLike, type BasicLogApi, isGoetheError } from '@goethe/core'
 import {
   Serial,
   checkCursorTopics,
   excuseHold,
   holdOfProjection,
+  onAbort,
   warn,
 } from '@goethe/core/internal'
 import { OtherHolds } from './other-holds.js'
@@ -103,9 +104,18 @@ export class ProjectionHold {
   }
 
   /** Releases the events up to this id now, also if another call or instance has applied them. */
-  async caughtUp(lastId: bigint): Promise<void> {
+  async caughtUp(lastId: bigint, signal: AbortSignalLike): Promise<void> {
     if (this.#follows && lastId > (this.#place?.id ?? lastId)) this.#plan()
-    await this.flush()
+    await this.flushUntil(signal)
+  }
+
+  /** As `flush`, but resolves when the signal fires. The move goes on, and `close` waits for it. */
+  flushUntil(signal: AbortSignalLike): Promise<void> {
+    const flushed = this.flush()
+    if (signal.aborted) return Promise.resolve()
+    return new Promise((resolve, reject) => {
+      flushed.finally(onAbort(signal, resolve)).then(resolve, reject)
+    })
   }
 
   /** Call this before a transaction on that state, which may drop a release that has a hold. */

@@ -227,7 +227,7 @@ export class Projection<
         const isOpen = id !== undefined && appliedId < id
         if (isOpen && (await awaitReplica(this.#history, id, this.#options.clock, signal)))
           appliedId = await this.#catchUp(id, signal, attempts)
-        await this.#hold.caughtUp(appliedId)
+        await this.#hold.caughtUp(appliedId, signal)
       } catch (error) {
         if (this.#closing.signal.aborted) throw closedError(this.#options.store.name)
         await this.#checkNoReplica(error)
@@ -236,7 +236,7 @@ export class Projection<
         throw error
       } finally {
         if (this.#runs === 0) this.#reporter.flush()
-        if (this.#runs === 0) await this.#hold.flush()
+        if (this.#runs === 0) await this.#hold.flushUntil(signal)
       }
     })
   }
