@@ -26,7 +26,8 @@ export function narrowerHeirWarning(consumer: string, topics: string): string {
     'GOETHE_NARROWER_MATCH',
     `Consumer '${consumer}' of ${describeTopics(topics)} inherits from other topics, and its 'match' may leave out ` +
       'events that this name has wanted there. It passes over those that it has never delivered. ' +
-      'To get them, move the cursor back and start a worker with the earlier query',
+      'To get them, move the cursor back and start a worker with the earlier query. ' +
+      "With 'orderBy' or endless attempts, one that it has begun waits for such a worker, and blocks those ordered after it",
   )
 }
 
