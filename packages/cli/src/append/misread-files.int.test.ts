@@ -51,6 +51,8 @@ test.for<[string[], string[], string[]?]>([
     ['--time-format', '%F %R Asia/Tokyo'],
   ],
   [['2024-01-04 04:00-05:00'], ['2024-01-04T09:00:00.000Z']],
+  [['2012-01-04 12:00 MSK'], ['2012-01-04T08:00:00.000Z']],
+  [['2024-07-04 12:00 PT'], ['2024-07-04T19:00:00.000Z']],
   [['240704'], ['2024-07-04T00:00:00.000Z']],
   [['2024186'], ['2024-07-04T00:00:00.000Z']],
   [['230324183000'], ['2023-03-24T18:30:00.000Z']],
@@ -66,6 +68,14 @@ test.for<[string[], string[], string[]?]>([
     expect(await stored('time')).toEqual([])
     await load('in.csv', table, '--time-field', 'at', ...printedOptions(stderr))
     expect(await stored('time')).toEqual(expected)
+  },
+)
+
+test.for(['2024-01-04 07:30 -0800', '2024-01-04 07:30 -08:00', 'Thu, 04 Jan 2024 07:30 -0800'])(
+  '%s is no interval',
+  async (time) => {
+    await load('in.csv', ['at;n', `${time};1`], '--time-field', 'at')
+    expect(await stored('time')).toEqual(['2024-01-04T15:30:00.000Z'])
   },
 )
 

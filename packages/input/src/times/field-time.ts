@@ -224,13 +224,13 @@ function refuseIgnoredZone(format: TimeFormat | undefined): void {
   )
 }
 
-/** `18:30-18:45` is an interval, because no zone has that offset. `08:00-09:00` is likely to be one, because it is short. */
+/** `18:30-18:45` is an interval, because no zone has that offset. `08:00-09:00` is likely to be one, because it is short. `08:00 -0900` is not. */
 function intervalIn(text: string): 'sure' | 'likely' | undefined {
   const [, ...numbers] = /(?<![T\d:])(\d\d?):(\d\d) ?-(\d\d):?(\d\d)(?!\d)/.exec(text) ?? []
   if (numbers.length === 0) return undefined
   const [start, end] = [0, 2].map((at) => Number(numbers[at]) * 60 + Number(numbers[at + 1]))
   if (end! > 12 * 60 || end! % 30 !== 0) return 'sure'
-  return end! > start! && end! - start! <= 60 ? 'likely' : undefined
+  return end! > start! && end! - start! <= 60 && /\d-\d\d:/.test(text) ? 'likely' : undefined
 }
 
 /** A number below 100 million is a UNIX time before March 1973. */

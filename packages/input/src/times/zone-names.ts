@@ -27,6 +27,15 @@ const places: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   'Pacific/Auckland': { NZST: 12, NZDT: 13 },
 }
 
+/** The places of further names, whose offsets depend on the date. */
+const homes: Readonly<Record<string, string>> = {
+  ET: 'America/New_York',
+  CT: 'America/Chicago',
+  MT: 'America/Denver',
+  PT: 'America/Los_Angeles',
+  MSK: 'Europe/Moscow',
+}
+
 const offsetsMs = new Map<string, number[]>()
 for (const [name, hours] of Object.values(places).flatMap((names) => Object.entries(names)))
   offsetsMs.set(name, [...offsetsMsOfName(name), hours * 3_600_000])
@@ -43,7 +52,7 @@ export function offsetsMsOfName(name: string): readonly number[] {
 /** Returns the choices of --time-zone that an input with this name needs, in any season. A clear name needs none. */
 export function zonesNeededFor(name: string): string[] {
   const own = Object.entries(places).filter(([, names]) => Object.hasOwn(names, name))
-  if (own.length === 0) return ['ZONE']
+  if (own.length === 0) return [homes[name] ?? 'ZONE']
   const isClear = Object.keys(own[0]![1]).every((one) => offsetsMsOfName(one).length === 1)
   return isClear ? [] : own.map(([zone]) => zone)
 }
