@@ -49,8 +49,10 @@ const tables = fc
   .chain(({ delimiter, isNamed, space, columns, count, end }) => {
     const row = (kind: Part['kind'], all: string[], gap = space): Part => {
       const cells = all.slice(0, columns).map((cell) => cell.replaceAll('\n', end))
+      // TSV with both a needlessly quoted value and a bare mark is ambiguous.
+      const needsQuotes = isNamed && '\t|'.includes(delimiter) ? /[|\t\r\n]|^"/ : /[,;|\t\r\n]|^"/
       const quoted = (cell: string) =>
-        /[,;|\t\r\n]|^"/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell
+        needsQuotes.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell
       return { kind, cells, text: cells.map(quoted).join(delimiter + gap) }
     }
     const header = row('header', ['item', 'price', 'city', 'text'])

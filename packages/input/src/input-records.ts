@@ -56,6 +56,8 @@ export interface InputOptions {
   onLargeValue?: ((error: InputError) => void) | undefined
   /** True if the caller leaves out the records that cannot become events. */
   skipBadRows?: boolean
+  /** True if the caller would not store a row of units below the header. Default: such a row is an error. */
+  skipsLabels?: boolean
 }
 
 /** Gets a remark for people, such as which format was detected. Reading waits for it. */

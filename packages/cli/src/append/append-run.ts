@@ -1,6 +1,6 @@
 /** Appends the lines, documents or rows of `goethe append`, and says how to continue if that stops. */
 import type { EventLogApi, Expectation } from '@goethe/core'
-import { type Appended, BatchAppender } from '@goethe/input'
+import { type Appended, BatchAppender, InputError } from '@goethe/input'
 import type { Command } from 'commander'
 import { type ConflictOptions, conflictOf } from '../arguments/conflict-options.js'
 import { warnOfLostQuotes } from '../arguments/lost-quotes.js'
@@ -43,7 +43,9 @@ export async function runAppend(
         return appender.add(event)
       },
       onSkippedBadRow: () => records.removeSkipped(),
-      onPause: () => appender.flush(),
+      onPause: (input) => {
+        if (input.isPipe) appender.flush()
+      },
       onFirstRecord: ({ payload }) => {
         // `echo` of cmd.exe keeps single quotes too.
         if (path === '-') warnOfLostQuotes(shell, payload)
@@ -53,7 +55,7 @@ export async function runAppend(
     await parser.end()
   } catch (error) {
     // The events before the faulty line are valid, so they are appended.
-    appender.flush()
+    if (!(error instanceof InputError && error.concernsAllRows)) appender.flush()
     await appender.settle()
     const input = nameOfInput(path) + (options.sort ? ', in sorted order,' : '')
     await tellBrokenOff(shell, appended, { error, command, passed: records.passed, input })

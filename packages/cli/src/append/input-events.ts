@@ -111,6 +111,7 @@ async function readFile(
   const written = {
     ...options,
     needsJson: parser.needsJson,
+    skipsLabels: skip > 0 || (leftOut !== undefined && options.timeField !== undefined),
     followsRecords: reading.hasRecords,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
     onLargeValue: goesOn ? onLargeValue : undefined,

@@ -25,7 +25,7 @@ const stored = async (field: string) =>
 
 /** Splits the first options that follow `pass`, up to their condition, as a shell does. */
 function printedOptions(stderr: string): string[] {
-  const [, options] = /[Pp]ass (--.*?)(?: if |, or |\. |\n)/.exec(
+  const [, options] = /[Pp]ass (--.*?)(?: if |,? or |\. |\n)/.exec(
     stderr.slice(stderr.indexOf('goethe: ')),
   )!
   return [...options!.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word)
@@ -110,6 +110,59 @@ test.for<[string, string[], string[], string]>([
   expect(await stored('payload')).toEqual([JSON.stringify({ id: '1', title })])
 })
 
+test('append stores no value of TSV that has lost its quotation marks', async () => {
+  const file = join(folder, 'in.tsv')
+  await writeFile(file, 'id\ttitle\n1\t"Hello, world"\n2\tSingle 12"\n')
+  const { stderr } = await goethe('append', 'a', '--lines', file)
+  await goethe('append', 'a', '--lines', file, ...printedOptions(stderr))
+  expect(await stored('payload')).toEqual([
+    '{"id":"1","title":"\\"Hello, world\\""}',
+    '{"id":"2","title":"Single 12\\""}',
+  ])
+})
+
+test('UTF-16 without a byte order mark is refused, also if it begins with other letters', async () => {
+  const file = join(folder, 'in.csv')
+  await writeFile(file, 'имя,n\nя,1\n', 'utf16le')
+  const { stderr } = await goethe('append', 'a', '--lines', file)
+  await goethe('append', 'a', '--lines', file, ...printedOptions(stderr))
+  expect(await stored('payload')).toEqual(['{"имя":"я","n":"1"}'])
+})
+
+const weather = ['at,air temp', 'UTC,°C', '2024-01-04T10:00Z,3.5']
+
+test.for<[string, string[], string[]]>([
+  ['it has units', weather, ['{"at":"2024-01-04T10:00Z","air temp":"3.5"}']],
+  [
+    'it is the header',
+    ['Konto;Giro', 'Tag;Betrag', '4.1.24;-1'],
+    ['{"Tag":"4.1.24","Betrag":"-1"}'],
+  ],
+  ['it is a row', ['a,b', 'few,many', '1,2'], ['{"a":"few","b":"many"}', '{"a":"1","b":"2"}']],
+])('words above numbers need the options printed for: %s', async ([meaning, lines, expected]) => {
+  const { stderr } = await load('in.csv', lines)
+  const [options] = new RegExp(`--skip-lines \\d(?: --columns (?:'.*?'|\\S+))? if ${meaning}`).exec(
+    stderr,
+  )!
+  await load('in.csv', lines, ...printedOptions(`goethe: Pass ${options}`))
+  expect(await stored('payload')).toEqual(expected)
+})
+
+test.for([
+  ['append', 'a', '--skip', '1', '--lines'],
+  ['import', '--topic', 'a', '--time-field', 'at', '--skip-bad-rows'],
+])('%s may leave out the units by itself', async (words) => {
+  await writeFile(join(folder, 'in.csv'), weather.join('\n'))
+  await goethe(...words, join(folder, 'in.csv'))
+  expect(await stored('payload')).toEqual(['{"at":"2024-01-04T10:00Z","air temp":"3.5"}'])
+})
+
+test('short rows of words are no second header', async () => {
+  const table = ['a,b,c', '1,2,3', 'd,e', 'f,g', 'h,i', 'j,k']
+  await load('in.csv', table, '--allow-short-rows', '--delimiter', ',')
+  expect(await stored('payload')).toHaveLength(5)
+})
+
 test('a file that is named as TSV is read with the other delimiter that its error prints', async () => {
   const table = ['id;title', '1;Faust']
   await load('in.tsv', table, ...printedOptions((await load('in.tsv', table)).stderr))
@@ -120,9 +173,13 @@ test('a file that is named as TSV is read with the other delimiter that its erro
   ])
 })
 
-test.for([2, 20])('details above a table of %i rows need the printed options', async (count) => {
+test.for<[number, string]>([
+  [2, ''],
+  [20, ''],
+  [2, ';'],
+])('details above a table of %i rows need the printed options (%#)', async ([count, end]) => {
   const rows = Array.from({ length: count }, () => 'Rewe;-1,50;EUR')
-  const table = ['Kunde;Anna', 'Konto;Giro', '', 'Text;Betrag;Währung', ...rows]
+  const table = [`Kunde;Anna${end}`, `Konto;Giro${end}`, '', 'Text;Betrag;Währung', ...rows]
   await load('in.csv', table, ...printedOptions((await load('in.csv', table)).stderr))
   expect(await stored('payload')).toEqual(
     rows.map(() => '{"Text":"Rewe","Betrag":"-1,50","Währung":"EUR"}'),
@@ -193,6 +250,8 @@ test.for<[string, ...string[]]>([
 test.for<[string[], ...string[]]>([
   [['name,value', 'age,3', 'name,Lotte']],
   [['word', 'letter', 'word']],
+  [['id,x,y', 'a,NA,NA', 'b,1,2']],
+  [['x,y', 'x,y', '1,2', '3,4']],
   [['day,item,total', '2024-01-02,Faust,5', ',,Total']],
   [['land,2022,2023', 'DE,1,2', 'FR,2022,2023']],
   [['yes,no', 'yes,no'], '--columns', 'Yes,No'],

@@ -17,6 +17,11 @@ export function columnNamesOf(
   lastLine: number,
 ): ColumnNames {
   const names = header.map((name) => name.trim())
+  if (names.some((name) => name.includes('\0'))) {
+    throw new InputError(`${place}, the header, has zero bytes, as text in UTF-16 does`, {
+      advice: `Pass --encoding utf-16le or --encoding utf-16be. ${linesAdvice}`,
+    })
+  }
   const value = names.find((name) => /^[-+]?[\d.,]*\d$/.test(name) && !/^(19|20)\d\d$/.test(name))
   if (value === undefined) return numbered(names, place)
   throw new InputError(`${place} must contain column names, but contains the value ${value}`, {

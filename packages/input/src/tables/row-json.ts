@@ -2,6 +2,7 @@
 import type { InputRecord } from '../records/input-record.js'
 
 export class RowJson {
+  readonly names: readonly string[]
   readonly columns: number
   /** The column names as JSON, each with a colon. Undefined for a column without a name. */
   readonly #starts: readonly (string | undefined)[]
@@ -18,6 +19,7 @@ export class RowJson {
     needsValue: boolean,
     onIndex: (column: number, name: string) => void,
   ) {
+    this.names = names
     this.columns = names.length
     this.#starts = names.map((name) => (name === '' ? undefined : `${JSON.stringify(name)}:`))
     this.#indexNames = indexNames.map((name) => JSON.stringify(name))

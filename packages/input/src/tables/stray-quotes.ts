@@ -50,7 +50,7 @@ export class StrayQuotes {
       throw new InputError(`Line ${line} of ${this.#name} ${fault}`, { advice: this.#advice })
     }
     if (lines.length > 1 || lines[0]!.length !== columns) return
-    if (lines[0]!.some((cell) => /^"[^",;|\t]+"$/.test(cell))) this.#quotedLine ??= line
+    if (lines[0]!.some((cell) => /^"[^"]+"$/.test(cell))) this.#quotedLine ??= line
     if (lines[0]!.some((cell) => /^\s*[^\s"][^"]*"/.test(cell))) this.#bareLine ??= line
     if (this.#quotedLine === undefined || this.#bareLine === undefined) return
     throw new InputError(

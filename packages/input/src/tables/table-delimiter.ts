@@ -2,7 +2,7 @@
  * Detects the delimiter of a table. It reads the sample with each of them, and takes the one that first gives two rows of
  * the same width. With a comma in values such as 1,50 as the delimiter, the header would be a title, so that pair comes later.
  */
-import { type TableWidth, hasSeveralValues, whyNoHeader } from './table-header.js'
+import { type TableWidth, beginsWithLabels, hasSeveralValues, whyNoHeader } from './table-header.js'
 import type { Row, RowSyntax } from './table-rows.js'
 import {
   type SampleSyntax,
@@ -19,12 +19,15 @@ import {
 export interface TableShape extends TableWidth, RowSyntax {
   /** How many lines precede a header whose table has another width than the rows above it. */
   readonly linesAboveTable?: number | undefined
+  /** The row below the header, if it seems to describe the columns too. */
+  readonly labels: Cells | undefined
 }
 
 interface ShapeOptions extends SampleSyntax {
   readonly hasNoTitles: boolean
   /** Whether spaces in the first row say that the values have some too. */
   readonly hasHeader: boolean
+  readonly allowShortRows: boolean | undefined
 }
 
 type Cells = readonly string[]
@@ -45,6 +48,9 @@ interface Reading {
 
 /** A footer has only a few lines. */
 const footerLinesMax = 5
+
+/** These rows below the header show which columns have numbers. */
+const labelRowsMax = 4
 
 /** Returns undefined if two delimiters fit equally well. */
 export function shapeOfTable(
@@ -117,8 +123,13 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
   const ownLead = above + leadBelow(model)
   // Details such as `Account;Giro` above a table look like a small table of their own.
   const later = top.slice(pairAt + 1).find((cells) => {
-    if (pairAt === -1 || hasNoTitles || fits(cells, model) || !hasOnlyNames(cells)) return false
-    return leadBelow(cells) > Math.max(ownLead, 1)
+    if (pairAt === -1 || hasNoTitles || !hasOnlyNames(cells)) return false
+    if (options.allowShortRows && cells.length < model.length) return false
+    if (!fits(cells, model)) return leadBelow(cells) > Math.max(ownLead, 1)
+    // A spreadsheet fills the details up with empty cells.
+    const at = data.indexOf(cells)
+    const isFull = (row: Cells): boolean => !isBlank(row.at(-1)!)
+    return !data.slice(0, at).some(isFull) && data.slice(at, at + 3).filter(isFull).length === 3
   })
   const lead = later === undefined ? ownLead : data.indexOf(later) + leadBelow(later)
   const lineEnd = lineEndOf(all)
@@ -132,8 +143,12 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
       .map(({ raw }) => raw)
       .join('')
       .split(lineEnd).length - 1
+  const below = rows.slice(rows.indexOf(header!) + 1).slice(0, labelRowsMax)
+  const hasLabels = options.hasHeader && beginsWithLabels(below.map(({ record }) => record))
+  const labels = hasLabels ? below[0]!.record : undefined
+  const syntax = { delimiter, lineEnd, isSpaced, comment, literalQuotes }
   return {
-    shape: { delimiter, lineEnd, isSpaced, comment, literalQuotes, linesAboveTable, ...width },
+    shape: { linesAboveTable, labels, ...syntax, ...width },
     data,
     firstAt,
     pairAt: pairAt === -1 || lead <= -footerLinesMax ? undefined : isPadded ? firstAt : pairAt,

@@ -30,6 +30,18 @@ export function isAlwaysHeader(cells: readonly string[], hasNoTitles: boolean): 
   return remarkOfRefused(cells[0]!) === undefined && hasSeveralValues(cells)
 }
 
+/**
+ * Whether the first of these rows has no number, but words above two columns of numbers or dates, as a row of units has.
+ * Equal words rather stand for missing values.
+ */
+export function beginsWithLabels([first = [], ...below]: readonly (readonly string[])[]): boolean {
+  const isNumber = (cell = ''): boolean => /^\s*[-+]?\.?\d[\d.,:/ TZEe+-]*$/.test(cell)
+  const labels = first.filter(
+    (cell, column) => !isBlank(cell) && below.every((cells) => isNumber(cells[column])),
+  )
+  return below.length > 0 && !first.some(isNumber) && new Set(labels).size > 1
+}
+
 /** A title has a value only in its first cell. */
 export function hasSeveralValues(cells: readonly string[]): boolean {
   return cells.some((cell, column) => column > 0 && !isBlank(cell))

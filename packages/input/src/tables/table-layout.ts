@@ -80,6 +80,7 @@ export async function layoutOf(
     literalQuotes,
     hasNoTitles: (columns ?? skipLines) !== undefined,
     hasHeader: columns === undefined,
+    allowShortRows: options.allowShortRows,
   })
   if (shape === undefined) {
     throw new InputError(`The delimiter of ${name} cannot be detected`, {

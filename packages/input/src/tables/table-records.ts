@@ -17,6 +17,7 @@ import {
   remarkOf,
   remarkOfRefused,
 } from '../lines/remarks.js'
+import { shellWord } from '../shell-word.js'
 import { RowJson } from './row-json.js'
 import { StrayQuotes } from './stray-quotes.js'
 import { isTotalsRow } from './totals-row.js'
@@ -28,6 +29,7 @@ interface TableOptions extends LayoutOptions {
   onBadRow?: ((error: InputError, row: BadRow) => void) | undefined
   /** True if the caller reads the fields of each row. */
   needsJson?: boolean | undefined
+  skipsLabels?: boolean | undefined
 }
 
 export async function* tableRecordsOf(
@@ -129,6 +131,8 @@ class Table {
     const isShort = record.length < json.columns && !this.#options.allowShortRows
     const text = isShort ? undefined : json.textOf(record)
     if (typeof text !== 'string') this.#refuse(row, place, text)
+    const isLabels = this.last === undefined && record.join() === this.#shape.labels?.join()
+    if (isLabels && !this.#options.skipsLabels) this.#refuseLabels(record, line, json.names)
     this.#storedPrefixes.add(commentPrefixOf(row.raw))
     this.last = { cells: record, place }
     const mayJoinRows = this.#lines > line && this.#quotes.mayJoinRows(row, json.columns)
@@ -249,6 +253,18 @@ class Table {
 
   #shown(record: readonly string[]): string {
     return JSON.stringify(record.join(this.#shape.delimiter)).slice(0, 60)
+  }
+
+  #refuseLabels(record: readonly string[], line: number, names: readonly string[]): never {
+    const isList = names.every((name) => /^[^,\r\n]+$/.test(name))
+    const columns = `--columns ${isList ? shellWord(names.join()) : 'NAMES'}`
+    throw new InputError(
+      `Line ${line} of ${this.#name} looks like units or a second header: ${this.#shown(record)}`,
+      {
+        advice: `Pass --skip-lines ${this.#lines} ${columns} if it has units, or --skip-lines ${line - 1} if it is the header, or --skip-lines ${line - 1} ${columns} if it is a row`,
+        concernsAllRows: true,
+      },
+    )
   }
 
   #refuseSkipped(fault: string): never {
