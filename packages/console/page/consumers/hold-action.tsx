@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { isPlain, mayInAll } from '../server/cursors.js'
+import { isPlain, loadCursor, mayInAll } from '../server/cursors.js'
 import { Dialog, openDialog } from '../parts/dialog.js'
 import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import type { Cursor } from '../server/answers.js'
@@ -32,8 +32,11 @@ function HoldDialog({ cursor, hold }: { cursor: Cursor; hold: boolean }): JSX.El
   const { topic, consumer } = cursor
   const store = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'hold'])
+    const deleted = shortfall(`Somebody has deleted ${consumer} meanwhile.`)
+    // A hold would create the cursor again, and keep all events for nobody.
+    if (hold && (await loadCursor(cursor, {})) === null) return deleted
     const { exists } = await call<{ exists: boolean }>(path, { method: 'POST', body: { hold } })
-    if (!exists && !hold) return shortfall(`Somebody has deleted ${consumer} meanwhile.`)
+    if (!exists && !hold) return deleted
     return done(hold ? `${consumer} holds its events now.` : `Released the events of ${consumer}.`)
   }
   const noun = isPlain(cursor) ? 'uncommitted event' : 'unfinished job'

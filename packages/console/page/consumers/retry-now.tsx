@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { Dialog } from '../parts/dialog.js'
-import type { Outcome } from '../parts/outcome.js'
+import { type Outcome, shortfall } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
 import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { Cursor, EventReference } from '../server/answers.js'
@@ -21,11 +21,8 @@ export function RetryNowDialog({ cursor, job }: RetryNowProps): JSX.Element {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'retry'])
     const body = job ? { id: job.id } : {}
     const ended = await call<{ count: number }>(path, { method: 'POST', body })
-    const text =
-      ended.count === 0
-        ? 'No delay was left to end.'
-        : `Ended the delay of ${plural(ended.count, 'job')}.`
-    return outcomeForWorkers(text, [cursor])
+    if (ended.count === 0) return shortfall('No delay was left to end.')
+    return outcomeForWorkers(`Ended the delay of ${plural(ended.count, 'job')}.`, [cursor])
   }
   const what = job ? `${job.topic} #${job.sequence}` : plural(cursor.retrying ?? 0, 'delayed job')
   return (

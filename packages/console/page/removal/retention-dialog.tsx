@@ -104,14 +104,15 @@ function batchText({ bytes }: Retention): string {
     : ' Events that were written together may stay until all of them exceed the size.'
 }
 
-function effectText({ own, letters }: RetentionEffect): string {
+function effectText({ own, letters, unreadable }: RetentionEffect): string {
   const { hold } = own ?? {}
   const sentences = [
     own?.count ? `This removes ${extentText(own)}.` : 'This removes no event of the topic now.',
     hold &&
       `${hold.consumer} holds ${plural(hold.count, 'more event')}, until it has finished them.`,
     letters?.count && `In ${letters.description.topic}, it removes ${extentText(letters)}.`,
-    (own?.count || letters?.count) && 'Removed events cannot come back.',
+    unreadable && `It may also remove dead letters in ${unreadable}, which you may not read.`,
+    (own?.count || letters?.count || unreadable) && 'Removed events cannot come back.',
   ]
   return sentences.filter(Boolean).join(' ')
 }

@@ -13,6 +13,8 @@ export interface RetentionEffect {
   readonly own: Removal | undefined
   /** Undefined unless the topic has a dead-letter topic that takes the retention over, and that the user may read. */
   readonly letters: Removal | undefined
+  /** The dead-letter topic, if it may take the retention over, but the user may not read it. */
+  readonly unreadable: string | undefined
 }
 
 export async function previewRetention(
@@ -31,6 +33,7 @@ export async function previewRetention(
   return {
     own: own && (await removalBy(own, retention, now, options)),
     letters: follows ? await removalBy(letters, inherited!, now, options) : undefined,
+    unreadable: inherited && !may('read', letterTopic) ? letterTopic : undefined,
   }
 }
 

@@ -3,7 +3,7 @@ import { Dialog } from '../parts/dialog.js'
 import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
-import type { ScheduledEvent } from './scheduled-event.js'
+import { type ScheduledEvent, recurrenceText } from './scheduled-event.js'
 import type { ScheduledPage } from './scheduled-page.js'
 
 export function RemoveDialog({ event }: { event: ScheduledEvent }): JSX.Element {
@@ -11,8 +11,10 @@ export function RemoveDialog({ event }: { event: ScheduledEvent }): JSX.Element 
   const remove = async (): Promise<Outcome> => {
     // A removal does not tell whether it has found its event.
     const path = pathOf(['v1', 'scheduled'], { topic, key, consistency: 'linearizable' })
-    if ((await call<ScheduledPage>(path)).events.length === 0)
-      return shortfall(`${key} was appended or removed meanwhile.`)
+    const [present] = (await call<ScheduledPage>(path)).events
+    if (present === undefined) return shortfall(`${key} was appended or removed meanwhile.`)
+    if (!isSame(event, present))
+      return shortfall(`${key} was scheduled anew meanwhile, and stays. Check its new row.`)
     // A path cannot have the keys `.` and `..`.
     const entries = [{ topic, events: [], unschedule: [{ key }] }]
     await call('v1/append-all', { method: 'POST', body: { entries } })
@@ -26,4 +28,11 @@ export function RemoveDialog({ event }: { event: ScheduledEvent }): JSX.Element 
       </p>
     </Dialog>
   )
+}
+
+/** A recurring event gets another position with each occurrence. */
+function isSame(shown: ScheduledEvent, present: ScheduledEvent): boolean {
+  return shown.recurrence
+    ? recurrenceText(shown) === recurrenceText(present)
+    : shown.position === present.position
 }

@@ -4,6 +4,7 @@ import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { timeText } from '../parts/time.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
+import { runTimerOf } from './run-timer.js'
 import { type ScheduledEvent, conditionText } from './scheduled-event.js'
 
 const outcomes = {
@@ -14,6 +15,7 @@ const outcomes = {
 
 export function RunDialog({ event }: { event: ScheduledEvent }): JSX.Element {
   const { topic, key, at, position, unless, recurrence } = event
+  const timer = runTimerOf(event)
   const run = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'run-scheduled'])
     const { outcome } = await call<{ outcome: keyof typeof outcomes }>(path, {
@@ -29,6 +31,12 @@ export function RunDialog({ event }: { event: ScheduledEvent }): JSX.Element {
         {unless && `, unless it has ${conditionText(event)}`}.
         {recurrence && ' Later occurrences keep their times.'}
       </p>
+      {timer && (
+        <p class="warning">
+          This is a timer of the run <b class="name">{timer.runId}</b>. Its sleep or delay then ends
+          early, or its wait times out.
+        </p>
+      )}
     </Dialog>
   )
 }

@@ -1,12 +1,9 @@
 import type { JSX } from 'preact'
-import { openDialog } from '../parts/dialog.js'
 import { linkTo } from '../parts/route.js'
 import { agoText, timeText } from '../parts/time.js'
-import { may } from '../server/rights.js'
 import { Labels } from '../topics/labels.js'
 import { previewsOf } from '../topics/previews.js'
-import { RemoveDialog } from './remove-dialog.js'
-import { RunDialog } from './run-dialog.js'
+import { ScheduledActions } from './scheduled-actions.js'
 import { type ScheduledEvent, conditionText, recurrenceText } from './scheduled-event.js'
 
 /** A table of scheduled events, with the dialogs that run or remove one. */
@@ -55,18 +52,7 @@ export function ScheduledEvents({
             <td class="preview">
               <div>{previews[at]}</div>
             </td>
-            <td class="buttons">
-              {may('append', event.topic) && (
-                <>
-                  <button type="button" onClick={() => openDialog(<RunDialog event={event} />)}>
-                    Run now
-                  </button>
-                  <button type="button" onClick={() => openDialog(<RemoveDialog event={event} />)}>
-                    Remove
-                  </button>
-                </>
-              )}
-            </td>
+            <ScheduledActions event={event} />
           </tr>
         ))}
       </tbody>

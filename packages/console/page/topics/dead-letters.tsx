@@ -74,6 +74,8 @@ export function DeadLetters({
         {plural(waiting.length, 'dead letter')}
         {isPartial && ' or more'} will go back. Their consumers handle them again, with all their
         attempts. A dead letter stays if its consumer is deleted, or if no running worker wants it.
+        {!may('admin', '*') &&
+          " It also stays if you lack the permission admin for its consumer's topics."}
       </p>
     </Dialog>
   )

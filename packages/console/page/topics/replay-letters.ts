@@ -4,9 +4,12 @@ import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import type { CursorName } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
+import { may } from '../server/rights.js'
 
 interface Replayed {
   readonly count: number
+  /** The events that are no dead letters, or whose consumers the user may not change. */
+  readonly unknown: number
   readonly refused?: { readonly count: number; readonly reason: string }
 }
 
@@ -17,6 +20,8 @@ interface WantedLetters {
   readonly limit: number | undefined
 }
 
+const forbidden = 'belong to consumers for whose topics you lack the permission admin'
+
 /** Gives the dead letters of a topic back: all, or only those of one consumer. `consumers` are known to have some. */
 export async function replayLetters(
   topic: string,
@@ -24,16 +29,17 @@ export async function replayLetters(
   wanted: WantedLetters,
 ): Promise<Outcome> {
   const path = pathOf(['v1', 'topics', topic, 'replay'])
-  const { count, refused } = await call<Replayed>(path, { method: 'POST', body: wanted })
+  const { count, unknown, refused } = await call<Replayed>(path, { method: 'POST', body: wanted })
   const text = `${plural(count, 'dead letter')} went back.`
   if (refused)
     return shortfall(`${text} ${plural(refused.count, 'dead letter')} did not. ${refused.reason}.`)
+  if (wanted.limit === undefined && unknown > 0 && !may('admin', '*'))
+    return shortfall(
+      `${text} ${plural(unknown, 'event')} did not. They are no dead letters, or ${forbidden}.`,
+    )
   const { limit = 1 } = wanted
   if (count >= limit) return outcomeForWorkers(text, consumers)
-  const elsewhere =
-    wanted.consumer === undefined
-      ? 'belong to consumers for whose topics you lack the permission admin'
-      : 'are in another dead-letter topic'
+  const elsewhere = wanted.consumer === undefined ? forbidden : 'are in another dead-letter topic'
   const share =
     count === 0
       ? 'No dead letter went back. They'

@@ -58,7 +58,7 @@ export function RetryAll({ topic, tag, runs }: RetryAllProps): JSX.Element {
 
 /** It lists the runs first, so that one which fails again is not retried twice. */
 function RetryAllDialog(props: DialogProps): JSX.Element {
-  const { topic, workflow } = props
+  const { topic, workflow, tag } = props
   const [progress, setProgress] = useState({ tried: 0, retried: 0 })
   const { result, problem } = useAnswer(workflow, {
     load: (_, { signal }) => failedRuns(props, signal),
@@ -83,7 +83,7 @@ function RetryAllDialog(props: DialogProps): JSX.Element {
   }
   return (
     <Dialog
-      title={`Retry the failed runs of ${workflow}?`}
+      title={`Retry the failed runs of ${workflow}${tag ? ` with the tag ${tag}` : ''}?`}
       action={result ? `Retry ${plural(ids.length, 'run')}` : 'Searching…'}
       isReady={ids.length > 0}
       onAction={retry}

@@ -2,8 +2,9 @@ import type { RunDescription } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog, openDialog } from '../parts/dialog.js'
-import { type Outcome, done, shortfall } from '../parts/outcome.js'
+import { type Outcome, shortfall } from '../parts/outcome.js'
 import { may } from '../server/rights.js'
+import { CancelDialog } from './cancel-dialog.js'
 import { Aftermath } from './failure.js'
 import { outcomeForRuns, runsOf } from './journals.js'
 
@@ -17,7 +18,7 @@ export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
   const canRetry =
     run.state === 'failed' && run.workflow !== undefined && !run.isErased && !run.isUndone
   const action = run.endedAt === undefined ? 'Cancel' : canRetry ? 'Retry' : undefined
-  const ask = (Asking: typeof CancelDialog) => () => openDialog(<Asking topic={topic} run={run} />)
+  const ask = (Asking: typeof RetryDialog) => () => openDialog(<Asking topic={topic} run={run} />)
   if (action && !may('append', topic)) {
     return (
       <span class="quiet">
@@ -45,42 +46,6 @@ export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
   )
 }
 
-function CancelDialog({ topic, run: { id } }: RunActionsProps): JSX.Element {
-  const [force, setForce] = useState(false)
-  const cancel = async (): Promise<Outcome> => {
-    if (!(await (await runsOf(topic)).cancel(id, { force })))
-      return shortfall(
-        'The run has ended meanwhile. If it is an undo, it ends only without clean-up.',
-      )
-    return force ? done(`Ended ${id}.`) : outcomeForRuns(`Asked ${id} to end.`, topic)
-  }
-  return (
-    <Dialog
-      title="Cancel the run?"
-      action="Cancel the run"
-      dismissal="Keep it"
-      isDangerous
-      onAction={cancel}
-    >
-      <p>
-        A worker aborts the steps, waits and children of <b class="name">{id}</b>, and lets its
-        function clean up, unless the run is stopped. It then runs the undos. A cancelled run cannot
-        be retried.
-      </p>
-      <label class="choice">
-        <input
-          type="checkbox"
-          checked={force}
-          onChange={({ currentTarget }) => {
-            setForce(currentTarget.checked)
-          }}
-        />
-        End it at once, without a worker and without clean-up or undos
-      </label>
-    </Dialog>
-  )
-}
-
 function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
   const { id, parent, error } = run
   // A parent cannot skip the undo of its child, so its error names no operation.
@@ -91,10 +56,14 @@ function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
         ? error['operation'] !== undefined
         : error.message.includes("with 'force'")
   const [force, setForce] = useState(false)
-  const retry = async (): Promise<Outcome> =>
-    (await (await runsOf(topic)).retry(id, { force }))
+  const retry = async (): Promise<Outcome> => {
+    const journal = await runsOf(topic)
+    // After another failure, `force` would overrule an error that the user has not seen.
+    const { endedAt } = await journal.describe(id)
+    return endedAt?.getTime() === run.endedAt?.getTime() && (await journal.retry(id, { force }))
       ? outcomeForRuns(`Retried ${id}.`, topic)
-      : shortfall('Somebody has retried the run meanwhile.')
+      : shortfall(`Nothing was done, because somebody has retried or cancelled ${id} meanwhile.`)
+  }
   return (
     <Dialog title="Retry the run?" action="Retry" onAction={retry}>
       <p>
