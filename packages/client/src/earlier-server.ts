@@ -46,13 +46,17 @@ export class EarlierServer {
     try {
       return await byTime()
     } catch (error) {
-      const isRefused =
-        error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')
-      if (!isRefused || !refusalOfTime.test(error.message)) throw error
+      if (!isRefusal(error, refusalOfTime)) throw error
     }
     await this.assertInOrder()
     return await byId()
   }
+}
+
+export function isRefusal(error: unknown, message: RegExp): boolean {
+  const isRefused =
+    error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')
+  return isRefused && message.test(error.message)
 }
 
 export function needsUpgrade(consequence: string): GoetheError {

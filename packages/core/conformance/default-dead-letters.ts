@@ -4,6 +4,7 @@ import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { fold } from '../src/contract/decide/fold.js'
 import { assertEqual } from './assert.js'
+import { prefixReadTests } from './prefix-dead-letters.js'
 import type { Suite } from './suite.js'
 import { eventsOf, iterate, nextOf, texts } from './support.js'
 
@@ -15,6 +16,7 @@ export function defaultLetterTests(suite: Suite): void {
     topicTests(suite)
     ageTests(suite)
     readerTests(suite)
+    prefixReadTests(suite)
   })
 }
 
@@ -244,9 +246,8 @@ function readerTests({ test }: Suite): void {
     assertEqual((await log.trim('mails/acme', { before: 'end' })).count, 0)
   })
 
-  test('reach a plain read, and the cursors that name their topic', async ({ log }) => {
+  test('reach the cursors that name their topic', async ({ log }) => {
     await fill(log)
-    assertEqual(texts(await log.read(prefix).toArray()), ['bad', 'bad', 'own'])
     for (const [at, topics] of [
       ['mails/dead-letters', 'other'],
       { prefix: 'mails/dead-letters' },

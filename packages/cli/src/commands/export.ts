@@ -65,7 +65,9 @@ export function exportCommand(shell: Shell): Command {
         const sink = await sinkOf(shell, options.output)
         let events = 0
         try {
-          for await (const batch of chunksOf(log.read(topics, { signal, ...filters }).batches())) {
+          const deadLetters = filters.match === undefined
+          const reader = log.read(topics, { signal, deadLetters, ...filters })
+          for await (const batch of chunksOf(reader.batches())) {
             await sink.write(print(batch))
             events += batch.length
             progress?.update(events)

@@ -179,8 +179,67 @@ begin
 end $$;
 
 -- The results for { topic or prefix, after, through, intervalNs }, in the order of time. With
--- { byTime }, an event that is out of order counts at its own time.
+-- { byTime }, an event that is out of order counts at its own time. A prefix leaves out the dead
+-- letters that its reads skip.
 create function goethe.count_by_interval(request jsonb) returns jsonb
+language plpgsql stable set jit = off set plan_cache_mode = force_custom_plan as $$
+declare
+  parts jsonb := goethe.count_all_by_interval(request);
+  interval_ns bigint := request->>'intervalNs';
+  letters jsonb;
+begin
+  if request->>'prefix' <> '' then letters := goethe.count_skipped_letters(request); end if;
+  if letters is null then return parts; end if;
+  -- A result may stand for its whole bucket, so the letters are subtracted from that.
+  return (
+    select coalesce(jsonb_agg(jsonb_build_array(number, count, bytes) order by number), '[]')
+    from (
+      select
+        min((part->>0)::bigint) as number,
+        sum((part->>1)::bigint) as count,
+        sum((part->>2)::bigint) as bytes
+      from jsonb_array_elements(parts || letters) part
+      group by goethe.bucket_end((part->>0)::bigint * interval_ns, request)) buckets
+    where count > 0);
+end $$;
+
+-- Negative results for the dead letters that the prefix of that request skips; null if there are
+-- none.
+create function goethe.count_skipped_letters(request jsonb) returns jsonb
+language plpgsql stable as $$
+declare
+  prefix text := request->>'prefix';
+  after bigint := request->>'after';
+  through bigint := request->>'through';
+  mark bigint := goethe.last_mark();
+  interval_ns bigint := request->>'intervalNs';
+  is_by_time boolean := jsonb_exists(request, 'byTime')
+    and goethe.has_times(jsonb_build_object('prefix', prefix));
+begin
+  return (
+    select jsonb_agg(jsonb_build_array(number, -count, -bytes))
+    from (
+      select e.at / interval_ns as number, count(*), sum(e.size) as bytes
+      from goethe.letters l,
+        lateral (
+          select
+            case when is_by_time then goethe.time_of(id, tags) else id end as at,
+            octet_length(payload) as size
+          from goethe.stored_events
+          where id = l.id
+          offset 0) e
+      where l.topic >= prefix
+        and l.topic < goethe.prefix_end(prefix)
+        and goethe.skips_letters_of(prefix, l.topic)
+        and l.id <= mark
+        and (is_by_time or (l.id > after and l.id <= through))
+        and e.at > after
+        and e.at <= through
+      group by 1) intervals);
+end $$;
+
+-- The results for that request, with all dead letters.
+create function goethe.count_all_by_interval(request jsonb) returns jsonb
 language plpgsql stable set jit = off set plan_cache_mode = force_custom_plan as $$
 declare
   prefix text := request->>'prefix';

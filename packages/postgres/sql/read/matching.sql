@@ -5,7 +5,8 @@
 -- `items`, and an event must fit one of them.
 --
 -- With `skips_copies`, a search leaves out the dead letters of events in the same topics, and a
--- server's records about other topics. Only a dead letter has `origin_topics`.
+-- server's records about other topics. With `skips_letters`, it leaves out only the dead letters
+-- of `skips_letters_of`. Only a dead letter has `origin_topics`.
 
 create function goethe.has_topic(s goethe.search, topic text) returns boolean
 language sql immutable as $$
@@ -27,6 +28,12 @@ language sql immutable as $$
     and (topic = 'dead-letters' or right(topic, 13) = '/dead-letters')
 $$;
 
+-- The search of a reader. For a prefix, `skips_letters` is the default, so that it also holds for
+-- release 0.13; see `hidesLetters` in core.
+create function goethe.search_of_read(search jsonb) returns jsonb language sql immutable as $$
+  select case when search->>'prefix' <> '' then '{"skips_letters":true}' || search else search end
+$$;
+
 -- Whether an event fits a search. This ignores `items`, so pass it one of `items_of`.
 create function goethe.fits(s goethe.search, e goethe.stored_events) returns boolean
 language sql immutable as $$
@@ -34,8 +41,11 @@ language sql immutable as $$
     and (s.types is null or e.type = any (s.types))
     and (s.tags is null or e.tags @> s.tags)
     and case
+      when e.origin_topics is not null
+        and (s.skips_copies or s.skips_letters)
+        and goethe.skips_letters_of(s.prefix, e.topic)
+        then false
       when s.skips_copies is not true then true
-      when e.origin_topics is not null and goethe.skips_letters_of(s.prefix, e.topic) then false
       -- Only a search that asks for a server's own topics gets them.
       when starts_with(e.topic, '.stream/')
         then s.prefix is null or starts_with(s.prefix, '.stream/')

@@ -79,7 +79,7 @@ end $$;
 create function goethe.find_ahead(request jsonb) returns jsonb
 language plpgsql stable with fixed plans as $$
 declare
-  items goethe.search[] := goethe.items_of(request->'search');
+  items goethe.search[] := goethe.items_of(goethe.search_of_read(request->'search'));
   ahead record := goethe.look_ahead(
     request->'search',
     (request->>'after')::bigint,

@@ -29,6 +29,7 @@ begin
       search jsonb, after bigint, through bigint, count_max int, bytes_max int, backwards boolean,
       removal bigint, period numeric[], time_mark bigint)
   loop
+    asked.search := goethe.search_of_read(asked.search);
     asked.through := least(asked.through, mark);
     -- A plain `through` is the column of the result.
     through := asked.through;

@@ -65,7 +65,7 @@ begin
   group by 1;
 end $$;
 
--- The answer of `count_by_interval` for these topics. It reads the events of a minute that the
+-- The answer of `count_all_by_interval` for these topics. It reads the events of a minute that the
 -- range cuts.
 create function goethe.count_by_time(request jsonb, search jsonb)
 returns jsonb language plpgsql stable as $$
@@ -85,7 +85,7 @@ begin
     whole_low := high;
     whole_high := high;
   else
-    by_id := goethe.count_by_interval((request - 'byTime')
+    by_id := goethe.count_all_by_interval((request - 'byTime')
       || jsonb_build_object('after', whole_low - 1, 'through', whole_high - 1));
   end if;
   return (

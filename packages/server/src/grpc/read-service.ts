@@ -174,9 +174,10 @@ function tailOf(
 }
 
 export function readOptions(request: messages.ReadRequest, signal: AbortSignal): ReadOptions {
-  const { match, reverse, limit, follow } = request
+  const { match, reverse, limit, follow, deadLetters } = request
   return {
     match: queryFromMessage(match),
+    deadLetters,
     reverse,
     follow,
     signal,

@@ -103,7 +103,7 @@ export class Continuity {
   async #maySkip(text: string): Promise<boolean> {
     const log = this.#log
     if ((await log.history({ includes: text })).includes !== false) return false
-    const { from, match, signal } = this.#read.options
+    const { from, match, deadLetters, signal } = this.#read.options
     const point = pointOfText(text)!
     // The connection may have broken within the events of the point.
     const isWithin = typeof from === 'bigint' && from > 0n && from <= point.lastId
@@ -111,7 +111,14 @@ export class Continuity {
     // The clock of the former writer was ahead, so the next events get earlier ids.
     if (seenId > this.#server.clock.now() && seenId > log.status().lastId) return true
     const [passed] = await log
-      .read(this.#read.topics, { match, signal, from: seenId, reverse: true, limit: 1 })
+      .read(this.#read.topics, {
+        match,
+        deadLetters,
+        signal,
+        from: seenId,
+        reverse: true,
+        limit: 1,
+      })
       .toArray()
     if (passed === undefined) return false
     // The read skips nothing if both histories agree up to the last event that it has passed.

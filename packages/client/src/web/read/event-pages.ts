@@ -6,7 +6,7 @@ import type { LogEvent } from '@goethe/core'
 import type { Query, Requests } from '../requests.js'
 import { type EventJson, eventOfJson } from './event-json.js'
 import type { EventSource } from './event-reader.js'
-import { type ReadRequest, readQuery } from './read-request.js'
+import { type ReadRequest, readQuery, sendRead } from './read-request.js'
 
 /** The server sends no more. */
 const pageEventsMax = 10_000
@@ -37,16 +37,16 @@ export class EventPages implements EventSource {
 
   async next(): Promise<LogEvent[] | undefined> {
     if (this.#left === 0) return undefined
-    const { signal, period } = this.#request
+    const { signal } = this.#request
     // Also after the last page: the program may have closed the log while it handled that.
     this.#requests.throwIfClosedOrAborted(signal)
     if (this.#isOver) return undefined
     const limit = Math.min(this.#left, this.#pageEvents, pageEventsMax)
     this.#pageEvents *= 10
     const query = { ...this.#query, limit }
-    const send = (byTime?: true): Promise<Page> =>
-      this.#requests.call<Page>({ path: '/events', query: { ...query, byTime } }, signal)
-    const { events, next, point } = await (period ? this.#requests.byTime(send) : send())
+    const send = (parameters: Query): Promise<Page> =>
+      this.#requests.call<Page>({ path: '/events', query: { ...query, ...parameters } }, signal)
+    const { events, next, point } = await sendRead(this.#requests, this.#request, send)
     this.#query = { ...query, from: next, point }
     this.point = point ?? this.point
     this.#left -= events.length

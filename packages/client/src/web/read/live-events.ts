@@ -6,10 +6,10 @@ import { GoetheError, type LogEvent } from '@goethe/core'
 import { asThrown } from '../../connection/error-kinds.js'
 import { afterSilence, errorOfProblem } from '../answers.js'
 import type { LiveTurn } from '../live-turns.js'
-import type { Exchange, Requests } from '../requests.js'
+import type { Exchange, Query, Requests } from '../requests.js'
 import { type EventJson, eventOfJson } from './event-json.js'
 import type { EventSource } from './event-reader.js'
-import { type ReadRequest, readQuery, restAfter } from './read-request.js'
+import { type ReadRequest, readQuery, restAfter, sendRead } from './read-request.js'
 import { BlockParser } from './server-sent-events.js'
 
 /** How long appends wait at most until it is known where the end of the log is. */
@@ -99,7 +99,7 @@ export class LiveEvents implements EventSource {
   }
 
   async #open(deadline: number): Promise<Stream> {
-    const { signal, limit, period } = this.#request
+    const { signal, limit } = this.#request
     const query = {
       ...readQuery(this.#request),
       follow: true,
@@ -109,12 +109,12 @@ export class LiveEvents implements EventSource {
     const turn = await this.#requests.turns.take(() => this.#giveWay(), signal)
     this.#gaveWay = false
     try {
-      const open = (byTime?: true): Promise<Exchange> =>
+      const open = (parameters: Query): Promise<Exchange> =>
         this.#requests.open(
-          { path: '/events', query: { ...query, byTime }, accept: 'text/event-stream' },
+          { path: '/events', query: { ...query, ...parameters }, accept: 'text/event-stream' },
           { deadline, signal },
         )
-      const exchange = await (period ? this.#requests.byTime(open) : open())
+      const exchange = await sendRead(this.#requests, this.#request, open)
       exchange.keep()
       this.#stops = false
       const reader = exchange.response.body!.getReader()

@@ -139,6 +139,11 @@ export interface ReadOptions extends ConsistencyOptions {
   limit?: number | undefined
   /** Waits for new events after the stored ones. It cannot be combined with `reverse`. Default: false. */
   follow?: boolean | undefined
+  /**
+   * Makes a prefix include the dead letters in each `TOPIC/dead-letters` that it covers. It cannot be combined with
+   * `match`. Default: false.
+   */
+  deadLetters?: boolean | undefined
   /** Ends the read with GOETHE_ABORTED before its next event, even while it waits. */
   signal?: AbortSignalLike | undefined
 }

@@ -20,7 +20,7 @@ export async function* topicsOfOldEvents(
   for (let isLast = false; !isLast;) {
     const topics = new Set<string>()
     let [count, bytes] = [0, 0]
-    const options = { from: { after }, to, limit: pageEventsMax, signal }
+    const options = { from: { after }, to, limit: pageEventsMax, deadLetters: true, signal }
     for await (const event of log.read({ prefix }, options)) {
       topics.add(event.topic)
       after = event.id

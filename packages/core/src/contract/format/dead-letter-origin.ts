@@ -95,6 +95,11 @@ export function skipsLettersOf(selector: CheckedTopics, topic: string): boolean 
   return (topic === lettersName || topic.endsWith(lettersEnd)) && selector.matches(topic)
 }
 
+/** Whether a read, a seek or a histogram leaves out each `isUnaskedLetter`. '*' is the whole log, so it has them. */
+export function hidesLetters(selector: CheckedTopics): boolean {
+  return selector.type === 'prefix' && selector.prefix !== ''
+}
+
 /** The name of the topics of the consumer that gave an event up. */
 export function topicsOf({
   topic,

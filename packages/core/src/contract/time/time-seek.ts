@@ -1,4 +1,5 @@
 import type { LogEvent } from '../api/log-event.js'
+import { hidesLetters } from '../format/dead-letter-origin.js'
 import type { CheckedSeek } from '../read/seek-options.js'
 import type { ListedOptions } from './listed-stream.js'
 import { Direction, type Place, endOfTime, msOfPlace, placeAt, placeOfTime } from './places.js'
@@ -18,6 +19,7 @@ export async function seekByTime(
       direction: new Direction(reverse),
       endId,
       passed: source.passed,
+      skipsLetters: hidesLetters(selection.topics),
       ...selection,
     }
     return new TimeMerge(source, options, { low, high }).first()

@@ -2,7 +2,7 @@
  * Finds the intervals for which the time index has the wrong bytes. A redaction leaves the running totals as they are,
  * and adds its bytes to the trimmed bytes of the topic. So its own intervals have too many, and the first too few.
  */
-import type { CheckedSelector } from '../../contract/arguments/position.js'
+import { type CheckedSelector, readsTopic } from '../../contract/arguments/position.js'
 import type { HistogramRange } from '../../contract/histogram/histogram.js'
 import { intervalStart } from '../format/time-index-entry.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
@@ -23,6 +23,7 @@ export async function* redactedIntervals(
 ): AsyncGenerator<{ state: TopicState; from: bigint; to: bigint }> {
   const { intervalNs } = range
   for (const [topic, spans] of await redactedBlocks(store, selector)) {
+    if (!readsTopic(selector, topic)) continue
     const state = await states.load(topic)
     const first = await firstOf(store, state)
     if (first === undefined) continue

@@ -22,7 +22,13 @@ import { checkLowStart } from './low-start.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
 import { type ReadParameters, exactRead, hasMovingStart } from './read-options.js'
 import { object, topicParams } from '../parameters/schemas.js'
-import { readAnswers, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
+import {
+  deadLettersProperty,
+  readAnswers,
+  readProperties,
+  ticketProperty,
+  topicsProperties,
+} from './read-schemas.js'
 import { type Warnings, warnCaller } from '../call/answer-warning.js'
 import { closingId, isFinished } from './finished-streams.js'
 
@@ -59,6 +65,7 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
         tags: ['events'],
         querystring: object({
           ...topicsProperties,
+          ...deadLettersProperty,
           ...readProperties,
           ...ticketProperty,
         }),

@@ -53,6 +53,14 @@ export const readProperties = {
   ...byTimeProperty,
 }
 
+export const deadLettersProperty = {
+  deadLetters: {
+    type: 'boolean',
+    description:
+      "Makes a prefix include the dead letters in each 'TOPIC/dead-letters' that it covers",
+  },
+}
+
 export const ticketProperty = {
   ticket: { type: 'string', description: 'A ticket of POST /v1/tickets, in place of a token' },
 }
