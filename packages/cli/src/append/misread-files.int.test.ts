@@ -138,6 +138,7 @@ test.for<[string, string[], string[]]>([
     ['Konto;Giro', 'Tag;Betrag', '4.1.24;-1'],
     ['{"Tag":"4.1.24","Betrag":"-1"}'],
   ],
+  ['it has units', ['item,price', ',$', 'Faust,5'], ['{"item":"Faust","price":"5"}']],
   ['it is a row', ['a,b', 'few,many', '1,2'], ['{"a":"few","b":"many"}', '{"a":"1","b":"2"}']],
 ])('words above numbers need the options printed for: %s', async ([meaning, lines, expected]) => {
   const { stderr } = await load('in.csv', lines)
@@ -250,6 +251,7 @@ test.for<[string, ...string[]]>([
 test.for<[string[], ...string[]]>([
   [['name,value', 'age,3', 'name,Lotte']],
   [['word', 'letter', 'word']],
+  [['x,y', 'NA,NA', '1,2']],
   [['id,x,y', 'a,NA,NA', 'b,1,2']],
   [['x,y', 'x,y', '1,2', '3,4']],
   [['day,item,total', '2024-01-02,Faust,5', ',,Total']],

@@ -31,15 +31,17 @@ export function isAlwaysHeader(cells: readonly string[], hasNoTitles: boolean): 
 }
 
 /**
- * Whether the first of these rows has no number, but words above two columns of numbers or dates, as a row of units has.
- * Equal words rather stand for missing values.
+ * Whether the first of these rows has no number, but words above numbers or dates, as a row of units has.
+ * A single word may stand for a missing value, so it counts only if the other cells are empty.
  */
 export function beginsWithLabels([first = [], ...below]: readonly (readonly string[])[]): boolean {
   const isNumber = (cell = ''): boolean => /^\s*[-+]?\.?\d[\d.,:/ TZEe+-]*$/.test(cell)
   const labels = first.filter(
     (cell, column) => !isBlank(cell) && below.every((cells) => isNumber(cells[column])),
   )
-  return below.length > 0 && !first.some(isNumber) && new Set(labels).size > 1
+  if (below.length === 0 || labels.length === 0 || first.some(isNumber)) return false
+  const gaps = first.filter(isBlank).length
+  return new Set(labels).size > 1 || (gaps > 0 && gaps + labels.length === first.length)
 }
 
 /** A title has a value only in its first cell. */
