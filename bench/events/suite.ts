@@ -1,4 +1,4 @@
-import { buildSqlite, installPeers } from '../src/install-peers'
+import { buildSqlite3, installPeers } from '../src/install-peers'
 import type { Suite } from '../src/suite'
 import { emmettSqlite } from './contestants/emmett'
 import { preparePostgreSql } from './postgresql-server'
@@ -12,7 +12,7 @@ export const eventsSuite: Suite = {
   async prepare(report, selected) {
     const versions = await installPeers(report)
     const names = selected.flatMap(({ contestants }) => contestants.map(({ name }) => name))
-    if (names.includes(emmettSqlite.name)) await buildSqlite('sqlite3', report)
+    if (names.includes(emmettSqlite.name)) await buildSqlite3(report)
     return { ...versions, postgresql: await preparePostgreSql(report) }
   },
   results: { json: 'events.json', chart: 'events.svg' },

@@ -1,6 +1,6 @@
 import { preparePostgreSql } from '../events/postgresql-server'
 import { type Packages, earlierPackages, ownPackages } from '../src/earlier-version'
-import { buildSqlite, installPeers } from '../src/install-peers'
+import { installPeers } from '../src/install-peers'
 import type { Contestant, Goal, Run, Sample, Scenario } from '../src/scenario'
 import type { Suite } from '../src/suite'
 import { cpu, cpuEach, onDisk, page, scan, unit } from './figures'
@@ -51,7 +51,6 @@ export const removalSuite: Suite = {
   async prepare(report, selected) {
     if (!has(selected, sqlite) && !has(selected, plainSql)) return {}
     const versions = await installPeers(report)
-    if (has(selected, sqlite)) await buildSqlite('better-sqlite3', report)
     if (!has(selected, plainSql)) return versions
     return { ...versions, postgresql: await preparePostgreSql(report) }
   },

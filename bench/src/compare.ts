@@ -100,8 +100,7 @@ async function takeTurn(
   try {
     const job = jobFor(scenario, contestant.name, settings, directory, data, round === 0)
     const environment = await scenario.environment?.(settings.directory)
-    const node = await scenario.node?.()
-    outcome.samples.push(...(await runJob(job, settings.profiles, pause, environment, node)))
+    outcome.samples.push(...(await runJob(job, settings.profiles, pause, environment)))
   } catch (error) {
     outcome.failure = messageOf(error)
   } finally {

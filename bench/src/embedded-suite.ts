@@ -1,4 +1,4 @@
-import { buildSqlite, installPeers } from './install-peers'
+import { installPeers } from './install-peers'
 import { scenarios } from './scenarios/all'
 import type { Suite } from './suite'
 
@@ -7,10 +7,6 @@ export const embeddedSuite: Suite = {
   name: 'embedded',
   description: 'Measures Goethe against other embedded stores.',
   scenarios,
-  async prepare(report) {
-    const versions = await installPeers(report)
-    await buildSqlite('better-sqlite3', report)
-    return versions
-  },
+  prepare: installPeers,
   results: { json: 'latest.json', chart: 'latest.svg' },
 }

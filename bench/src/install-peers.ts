@@ -6,25 +6,9 @@ import { runCommand } from './run-command'
 const peers = fileURLToPath(new URL('../peers', import.meta.url))
 
 /**
- * The libraries for SQLite, with the script of their package that builds them and a program that
- * opens a database.
- */
-const sqlites = {
-  'better-sqlite3': {
-    script: 'build-release',
-    test: "new (require('better-sqlite3'))(':memory:').close()",
-  },
-  sqlite3: {
-    script: 'rebuild',
-    test: "new (require('sqlite3').Database)(':memory:').close()",
-  },
-}
-
-/**
  * Installs the peers that are missing or have another version, and resolves with their versions.
- * Needs only the npm registry: install scripts are off, because lmdb and hypercore include their
- * native libraries, and `buildSqlite` builds the libraries for SQLite from the sources in their
- * packages.
+ * Needs only the npm registry: install scripts are off, because better-sqlite3, lmdb and hypercore
+ * include their native libraries, and `buildSqlite3` builds sqlite3 from the sources in its package.
  * Reports errors instead of throwing, so that the benchmark can run without a peer.
  */
 export async function installPeers(
@@ -41,18 +25,14 @@ export async function installPeers(
   return readManifest(peers).dependencies!
 }
 
-/** Builds a library for SQLite, unless it already works. */
-export async function buildSqlite(
-  name: keyof typeof sqlites,
-  report: (line: string) => void,
-): Promise<void> {
-  const { script, test } = sqlites[name]
+/** Builds sqlite3, on which emmett-sqlite runs, unless it already works. */
+export async function buildSqlite3(report: (line: string) => void): Promise<void> {
   try {
-    if (await works(test)) return
-    report(`Building ${name} from source (once; a minute or two)`)
-    await runCommand('npm', ['run', script], join(peers, 'node_modules', name))
+    if (await works("new (require('sqlite3').Database)(':memory:').close()")) return
+    report('Building sqlite3 from source (once; a minute or two)')
+    await runCommand('npm', ['run', 'rebuild'], join(peers, 'node_modules/sqlite3'))
   } catch (error) {
-    report(`${name} cannot be built: ${messageOf(error)}`)
+    report(`sqlite3 cannot be built: ${messageOf(error)}`)
   }
 }
 

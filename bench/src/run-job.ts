@@ -14,11 +14,9 @@ export function runJob(
   profiles?: string,
   pause = () => Promise.resolve(),
   environment?: Record<string, string>,
-  execPath = process.execPath,
 ): Promise<Sample[]> {
   return new Promise((resolve, reject) => {
     const child = fork(childPath, {
-      execPath,
       execArgv: ['--expose-gc', ...profileFlags(job, profiles)],
       env: { ...process.env, ...environment },
     })

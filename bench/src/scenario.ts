@@ -11,8 +11,6 @@ export interface Scenario {
   data?: DataSet
   /** Resolves with variables for the process of a turn. It may keep files in `directory`. */
   environment?: ((directory: string) => Promise<Record<string, string>>) | undefined
-  /** Resolves with the Node.js that runs the turns of all contestants. Default: the one that runs the benchmark. */
-  node?: () => Promise<string>
   contestants: Contestant[]
   goals: Goal[]
   /** The metrics that the chart shows instead of the rate. */

@@ -7,8 +7,11 @@ test('the lockfile names no host, so that every registry can serve it', () => {
   expect(lockfile).not.toMatch(/:\/\/|tarball:/)
 })
 
-test("the site's lockfile names no registry", () => {
-  const lockfile = readFileSync(new URL('../../site/package-lock.json', import.meta.url), 'utf8')
+test.each(['site', 'bench/peers'])('the lockfile of %s names no registry', (folder) => {
+  const lockfile = readFileSync(
+    new URL(`../../${folder}/package-lock.json`, import.meta.url),
+    'utf8',
+  )
   expect(lockfile).toContain('"integrity"')
   expect(lockfile).not.toContain('"resolved"')
 })

@@ -3,7 +3,6 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { orderEvent } from '../../everyday/order-events'
 import { cpuTime } from '../../src/laps'
 import { cpuMsSince, mustEqual, rateOf } from '../../src/measure'
-import { newerNode } from '../../src/newer-node'
 import type { Run, Sample } from '../../src/scenario'
 import { sum } from '../../src/statistics'
 import { type Pool, countOf, createDatabase, newPool } from '../database'
@@ -31,7 +30,6 @@ export const inserts: Workload = {
   title: 'jobs that a worker inserts into a table, one by one and in batches of 100',
   unit: 'rows/s',
   stocks: [],
-  node: newerNode,
   contestants: [...pairs.flatMap(({ single, batched }) => [batched, single]), pgBossBatches].map(
     (kind) => ({ name: kind.name, run: (run) => measure(kind, run) }),
   ),

@@ -2,7 +2,6 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { eachInFlight } from '../../events/in-flight'
 import { orderEvent } from '../../everyday/order-events'
 import { mustEqual, rateOf } from '../../src/measure'
-import { newerNode } from '../../src/newer-node'
 import type { Goal, Run, Sample } from '../../src/scenario'
 import { median } from '../../src/statistics'
 import { createDatabase, newPool } from '../database'
@@ -76,7 +75,6 @@ export const jobStart: Workload = {
   title: 'a new job for an idle worker',
   unit: 'jobs/s',
   stocks: [],
-  node: newerNode,
   contestants: [polling, listening, pgBoss, graphileWorker].map((kind) => ({
     name: kind.name,
     run: (run) => measureStart(kind, run),
@@ -136,7 +134,6 @@ function throughput(
   return {
     unit: 'jobs/s',
     stocks: [],
-    node: newerNode,
     contestants: kinds.map((kind) => ({
       name: kind.name,
       run: (run) => measure(kind, run),

@@ -1,6 +1,5 @@
 /** Counts what a service with little or no work costs its database. */
 import { startPostgreSql } from '../../events/postgresql-server'
-import { newerNode } from '../../src/newer-node'
 import type { Run, Sample } from '../../src/scenario'
 import { median } from '../../src/statistics'
 import { type Traffic, startCountingProxy } from '../counting-proxy'
@@ -60,7 +59,6 @@ function withLoad(load: Load | undefined): Omit<Workload, 'name' | 'title' | 'go
   return {
     unit: 'statements',
     stocks: [],
-    node: newerNode,
     contestants: services.map((kind) => ({
       name: kind.name,
       isEarlier: kind === earlierGoethe,
