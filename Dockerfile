@@ -1,6 +1,6 @@
 # A server of a log in /goethe-data; docs/4-deploy/server.md tells how to run it.
 
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /build
 COPY . .
 RUN node scripts/build/bundle.mjs --no-dts \
@@ -13,8 +13,8 @@ RUN node scripts/build/bundle.mjs --no-dts \
 
 FROM debian:bookworm-slim
 # Process 1 ignores signals that it does not handle yet. Without an init process, a server that is
-# told to stop while it starts would be killed at the deadline.
-RUN apt-get update && apt-get install --yes --no-install-recommends tini \
+# told to stop while it starts would be killed at the deadline. Node.js needs libatomic.
+RUN apt-get update && apt-get install --yes --no-install-recommends libatomic1 tini \
   && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/* \
   && groupadd --gid 1000 node && useradd --uid 1000 --gid node --create-home node \
   && ln -s /opt/goethe/bundle/goethe.mjs /usr/local/bin/goethe \

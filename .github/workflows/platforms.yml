@@ -14,17 +14,12 @@ jobs:
     runs-on: ubuntu-latest
     # The steps install Debian packages, such as PostgreSQL. One part needs the Wine of Debian 13.
     container:
-      image: node:20-trixie
+      image: node:26-trixie
       options: --init
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory '*'
-      # Node.js for Windows comes from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
       - run: npm run platforms
         env:
           CI: 'true'

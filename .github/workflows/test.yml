@@ -15,7 +15,7 @@ permissions:
   contents: read
 
 jobs:
-  # Each part is a job, so that it can run again alone. They use the oldest supported Node.js.
+  # Each part is a job, so that it can run again alone.
   linux:
     strategy:
       fail-fast: false
@@ -31,12 +31,11 @@ jobs:
             processes,
             browser,
             browser-suites,
-            other-node,
           ]
     runs-on: ubuntu-latest
     # The tests install Debian packages, and the nemesis makes networks, disks and clocks of its own.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # Without --init, killed orphans would stay as zombies. Several PostgreSQL servers share /dev/shm.
       options: --privileged --init --shm-size=2g
     timeout-minutes: ${{ inputs.all && 120 || 45 }}
@@ -68,7 +67,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm test -- --only format,types,lint,any-system
         env:
           CI: 'false'
@@ -85,7 +84,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run smoke
       - if: runner.os == 'Linux'
         run: npm run reference

@@ -18,7 +18,7 @@ export async function checkGitInstall() {
   try {
     cpSync(join(root, 'tests/git-install'), folder, { recursive: true })
     const options = ['--no-package-lock', '--no-audit', '--no-fund', '--prefer-offline']
-    await run('npm', [...readmeInstall(), ...options, '@types/node@20'], { cwd: folder })
+    await run('npm', [...readmeInstall(), ...options, '@types/node@26'], { cwd: folder })
     const installed = join(folder, 'node_modules/goethe')
     const paths = readdirSync(installed, { recursive: true, encoding: 'utf8' })
     checkPackedLinks(paths.map((path) => path.replaceAll('\\', '/')))

@@ -1,14 +1,14 @@
 import { cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fetchPackage } from '../programs/fetch-package.mjs'
-import { fetchNode } from '../programs/other-node.mjs'
+import { fetchNode } from '../programs/fetch-node.mjs'
 import { root, run } from '../support/run.mjs'
 import { cacheFolder } from '../support/unless-done.mjs'
 
 /** @typedef {import('./container-tools.mjs').ContainerTools} ContainerTools */
 
 const debianBase = 'debian:bookworm-slim'
-const nodeBase = 'node:24-bookworm-slim'
+const nodeBase = 'node:26-bookworm-slim'
 
 const npm = {
   version: '11.21.3',
@@ -55,7 +55,9 @@ async function makeBases(tools) {
   rmSync(join(system, 'usr/share/locale'), { recursive: true })
   await commit(tools, system, debianBase)
 
-  const node = await fetchNode(24)
+  // Only the base with Node.js has this library, so the test notices if the Dockerfile leaves it out.
+  await run('chroot', [system, 'sh', '-c', 'apt-get update && apt-get install --yes libatomic1'])
+  const node = await fetchNode(`linux-${process.arch}`)
   cpSync(node, join(system, 'usr/local/bin/node'))
   cpSync(join(node, '../../LICENSE'), join(system, 'usr/local/LICENSE'))
   const npmFolder = join(cacheFolder, `npm-${npm.version}`)

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { fetchNode } from '../programs/other-node.mjs'
 import { withBuiltServer, withCopy } from '../smoke/built-output.mjs'
 import { buildNext, installNext, withStandalone } from '../smoke/next.mjs'
 import { fetchRuntime } from '../smoke/runtimes.mjs'
@@ -59,9 +58,7 @@ async function checkCutBodies(origin) {
 
 /** @param {string} folder */
 export async function checkMountInNuxt(folder) {
-  // Nuxt does not support Node.js 20.
-  const program = await fetchNode(24)
-  const project = await newProject(folder, 'nuxt', ['nuxt@4.6.4'])
+  const project = await newProject(folder, 'nuxt', ['nuxt@4.8.0'])
   for (const name of ['middleware', 'utils'])
     mkdirSync(join(project, 'server', name), { recursive: true })
   writeFiles(project, {
@@ -76,9 +73,9 @@ export async function checkMountInNuxt(folder) {
     NUXT_TELEMETRY_DISABLED: '1',
     LOG_DIRECTORY: join(project, 'my-log'),
   }
-  await run(program, ['node_modules/nuxt/bin/nuxt.mjs', 'build'], { cwd: project, env })
+  await run(process.execPath, ['node_modules/nuxt/bin/nuxt.mjs', 'build'], { cwd: project, env })
   return withCopy(join(project, '.output'), (copy) =>
-    withBuiltServer(join(copy, 'server/index.mjs'), { program, env }, checkHost),
+    withBuiltServer(join(copy, 'server/index.mjs'), { env }, checkHost),
   )
 }
 

@@ -8,7 +8,7 @@ import { run, runTool } from '../support/run.mjs'
 import { emptyProject, writeFiles } from './project.mjs'
 
 const published = '@example/event-log'
-const peers = ['pg', '@opentelemetry/api', '@event-driven-io/emmett', '@types/node@20']
+const peers = ['pg', '@opentelemetry/api', '@event-driven-io/emmett', '@types/node@26']
 
 /**
  * Uses each entry point, the types, the server and the command under both names.

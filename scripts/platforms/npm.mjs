@@ -1,7 +1,6 @@
 // Follows the first lines of the README with a certain npm. They get the last commit, without uncommitted changes.
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { readmeInstall, runReadme } from '../checks/readme.mjs'
-import { fetchNode } from '../programs/other-node.mjs'
 import { install } from '../smoke/project.mjs'
 import { root, run } from '../support/run.mjs'
 import { emptyProject } from './project.mjs'
@@ -46,7 +45,6 @@ async function environmentWith(folder, version) {
   const tool = emptyProject(folder, `npm-${version}-tool`)
   // The cache may have an old answer for `latest`.
   await install(tool, [`npm@${version}`, '--no-prefer-offline'])
-  // npm 12 does not support Node.js 20.
-  const paths = [join(tool, 'node_modules/.bin'), dirname(await fetchNode(24)), process.env['PATH']]
+  const paths = [join(tool, 'node_modules/.bin'), process.env['PATH']]
   return { ...process.env, PATH: paths.join(delimiter) }
 }

@@ -7,7 +7,7 @@ const versions = ['5.6.3', '5.9.3', '7.1.2']
 /** @param {string} folder */
 export async function checkTypeScript(folder) {
   const compilers = versions.map((version) => `typescript-${version}@npm:typescript@${version}`)
-  const project = await newProject(folder, 'typescript', [...compilers, '@types/node@20.19.43'])
+  const project = await newProject(folder, 'typescript', [...compilers, '@types/node@26.6.13'])
   copyPrograms(project, 'payload-types.ts')
   const compilerOptions = {
     strict: true,

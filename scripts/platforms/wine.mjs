@@ -1,7 +1,7 @@
 // Runs the tour on Node.js for Windows, under Wine.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { installCondaProgram } from '../programs/conda-programs.mjs'
+import { fetchNode } from '../programs/fetch-node.mjs'
 import { installDebian } from '../programs/install-debian.mjs'
 import { run } from '../support/run.mjs'
 import { newProject } from './project.mjs'
@@ -13,7 +13,7 @@ const needsNewWine = 'a timeout ends the children of a command'
 /** @param {string} folder */
 export async function checkWine(folder) {
   await installDebian(['wine', 'wine64'])
-  const node = await installCondaProgram('node.exe')
+  const node = await fetchNode('win-x64')
   // Both native packages come with their binaries for Windows.
   const project = await newProject(folder, 'wine', [])
   copyTour(project)

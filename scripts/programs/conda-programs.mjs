@@ -14,7 +14,6 @@ const packages = {
   'postgres-18': 'postgresql=18',
   'kube-apiserver': kubernetes,
   'kube-controller-manager': kubernetes,
-  'node.exe': 'nodejs=22',
   python: 'grpcio-tools=1.78.1',
 }
 
@@ -24,11 +23,7 @@ const packages = {
 const folderOf = (name) => join(cacheFolder, packages[name].replace('=', '-'))
 
 /** @param {Program} name a number at its end is a version, which the name of the file lacks */
-const pathOf = (name) =>
-  join(folderOf(name), isForWindows(name) ? '' : 'bin', name.replace(/-\d+$/, ''))
-
-/** @param {Program} name */
-const isForWindows = (name) => name.endsWith('.exe')
+const pathOf = (name) => join(folderOf(name), 'bin', name.replace(/-\d+$/, ''))
 
 /**
  * Returns the path of a program, or undefined if it was not installed.
@@ -51,7 +46,6 @@ export async function installCondaProgram(name) {
   if (condaProgram(name) === undefined) {
     rmSync(folder, { recursive: true, force: true })
     const source = ['--override-channels', '--channel', 'conda-forge', packages[name]]
-    if (isForWindows(name)) source.push('--platform', 'win-64')
     await run('micromamba', ['create', '--yes', '--prefix', folder, ...source]).catch((error) => {
       const lastLine = String(error).trimEnd().split('\n').at(-1)
       throw new Skip(`needs micromamba to install ${packages[name]}: ${lastLine}`, { cause: error })

@@ -27,7 +27,7 @@ export async function withCopy(output, work) {
  *
  * @template T
  * @param {string} file
- * @param {{ program?: string, env: NodeJS.ProcessEnv }} options
+ * @param {{ env: NodeJS.ProcessEnv }} options
  * @param {(origin: string, server: import('./server-process.mjs').ServerProcess) => Promise<T>} work
  */
 export async function withBuiltServer(file, options, work) {

@@ -33,7 +33,7 @@ await runChecks(checks, { setUp, pack: installPacked })
  * @param {string} project
  */
 async function test(filter, project) {
-  const counts = await runTests([filter], undefined, { GOETHE_TEST_PROJECT: project })
+  const counts = await runTests([filter], { GOETHE_TEST_PROJECT: project })
   if (counts.failed > 0) throw new Error(describeCounts(counts))
   return describeCounts(counts)
 }

@@ -62,14 +62,14 @@ export function spawnable(command, args, platform = process.platform) {
 }
 
 /**
- * Runs a tool from node_modules, with this Node.js or another one.
+ * Runs a tool from node_modules.
  *
  * @param {string} file path below node_modules, such as `typescript/bin/tsc`
  * @param {string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, loud?: boolean, node?: string }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, loud?: boolean }} [options]
  */
-export function runTool(file, args, { node = process.execPath, ...options } = {}) {
+export function runTool(file, args, options) {
   const path = `${root}/node_modules/${file}`
   if (!existsSync(path)) throw new Error(`${path} is missing: has the install been interrupted?`)
-  return run(node, [path, ...args], options)
+  return run(process.execPath, [path, ...args], options)
 }

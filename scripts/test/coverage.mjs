@@ -24,7 +24,7 @@ if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
 
 // Plain `--coverage` would replace options such as `--coverage.include`.
 const args = [...filters, '--coverage.enabled']
-const counts = await runTests(args, undefined, isQuickRun ? quickly : {})
+const counts = await runTests(args, isQuickRun ? quickly : {})
 console.log(`\n${describeCounts(counts)}`)
 if (counts.passed > 0) console.log('Open coverage/index.html to see each file.')
 if (counts.failed > 0) process.exitCode = 1

@@ -9,7 +9,6 @@ const { installCondaProgram } = await import('../programs/conda-programs.mjs')
 const { installDebian, nemesisPackages } = await import('../programs/install-debian.mjs')
 const { inParallel } = await import('../support/in-parallel.mjs')
 const { fetchKubernetesTools } = await import('../programs/kubernetes-tools.mjs')
-const { otherMajor, otherNode } = await import('../programs/other-node.mjs')
 const { checkApiPage } = await import('../build/api-page/page.mjs')
 const { checkGenerated } = await import('../build/proto.mjs')
 const { buildSite } = await import('../build/site.mjs')
@@ -21,7 +20,7 @@ const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpTools } = await import('../build/set-up.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
 const { seconds, step } = await import('../support/step.mjs')
-const { onOtherNode, partOf, parts } = await import('./test-parts.mjs')
+const { partOf, parts } = await import('./test-parts.mjs')
 const { startThriftyProcesses } = await import('../support/thrifty-processes.mjs')
 
 const usage = `npm test                              the quick checks, in a few minutes
@@ -187,9 +186,9 @@ const checks = {
   tests: {
     title: `Testing on Node ${process.versions.node}`,
     work: async () => {
-      if (filters.length > 0) return test(undefined, [], {})
+      if (filters.length > 0) return test([], {})
       if (runsAll) return testParts(usualParts)
-      return test(undefined, [], isCi ? { GOETHE_TEST_CI: 'true' } : quickly)
+      return test([], isCi ? { GOETHE_TEST_CI: 'true' } : quickly)
     },
     loud: true,
   },
@@ -204,14 +203,7 @@ const checks = {
   'postgres-18': onPostgres('postgres-18'),
   'any-system': {
     title: 'Running the tests that work on any system',
-    work: async () => test(undefined, onAnySystem, {}),
-    loud: true,
-    ownJob: true,
-  },
-  'other-node': {
-    title: `Testing on Node ${otherMajor}`,
-    work: async () => test(await otherNode(), onOtherNode.filters, {}),
-    needs: onOtherNode.needs,
+    work: async () => test(onAnySystem, {}),
     loud: true,
     ownJob: true,
   },
@@ -331,16 +323,15 @@ function onPostgres(program) {
  * @param {Record<string, string>} [settings]
  */
 function testParts(names, settings) {
-  return test(undefined, [], { GOETHE_TEST_PARTS: names.join(), ...settings })
+  return test([], { GOETHE_TEST_PARTS: names.join(), ...settings })
 }
 
 /**
- * @param {string | undefined} node
  * @param {string[]} unlessFiltered
  * @param {Record<string, string>} defaults settings that the environment may override
  */
-async function test(node, unlessFiltered, defaults) {
-  const counts = await runTests(filters.length === 0 ? unlessFiltered : filters, node, defaults)
+async function test(unlessFiltered, defaults) {
+  const counts = await runTests(filters.length === 0 ? unlessFiltered : filters, defaults)
   total.passed += counts.passed
   total.failed += counts.failed
   total.skipped += counts.skipped

@@ -17,12 +17,11 @@ const quiet = [
  * Runs vitest, and resolves with how many tests passed, failed and were skipped, and which failed.
  *
  * @param {string[]} filters arguments for vitest that select tests
- * @param {string} [node] the Node.js program to use, if not the current one
  * @param {Record<string, string>} [defaults] environment variables for the tests, unless they are
  * set
  * @returns {Promise<TestResults>}
  */
-export function runTests(filters, node = process.execPath, defaults = {}) {
+export function runTests(filters, defaults = {}) {
   return withTestFolder(async (folder, inFolder) => {
     const results = join(folder, 'results.json')
     const isChosen = filters.some((filter) => filter.startsWith('--reporter'))
@@ -36,12 +35,11 @@ export function runTests(filters, node = process.execPath, defaults = {}) {
       ...defaults,
       ...process.env,
       ...inFolder,
-      PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
+      PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}`,
     }
     const ended = await runTool('vitest/vitest.mjs', ['run', ...reporters, ...filters], {
       cwd: process.cwd(),
       loud: true,
-      node,
       env,
     }).then(
       () => 'well',

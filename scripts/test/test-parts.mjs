@@ -46,35 +46,6 @@ export const parts = {
   unit: { title: 'Running the unit tests', paths: /./, needs: [] },
 }
 
-/**
- * The job for the other version of Node.js has the files that depend most on its streams, servers, processes
- * and native modules. The other tests do the same on each version.
- */
-export const onOtherNode = {
-  needs: ['postgresql', 'chromium', 'nginx'],
-  filters: [
-    'cli/src/main.e2e',
-    'cli/src/serve/serve.e2e',
-    'client/src/appends',
-    'client/src/connection/read-ahead',
-    'client/src/consumers',
-    'client/src/ending',
-    'client/src/reads',
-    'cluster/src/cluster-member',
-    'cluster/src/transport',
-    'conformance/classic-level',
-    'core/src/level/crash',
-    'directory-lock/src',
-    'examples/recipes',
-    'examples/snippets',
-    'server/src/grpc',
-    'server/src/http',
-    'server/src/tls',
-    'tests/kills/sharing',
-    'tests/sharing',
-  ],
-}
-
 /** @param {string} path of a test file, from the root of the repository and with slashes */
 export function partOf(path) {
   return Object.keys(parts).find((name) => parts[name]?.paths.test(path)) ?? 'unit'

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { root } from '../support/run.mjs'
 import { ciNeeds, isInCi } from './selection.mjs'
 import { allTestFiles } from './test-files.mjs'
-import { onOtherNode, partOf, parts } from './test-parts.mjs'
+import { partOf, parts } from './test-parts.mjs'
 
 const files = allTestFiles().filter((path) => !import.meta.url.endsWith(path))
 const textOf = (path: string) => readFileSync(join(root, path), 'utf8')
@@ -36,7 +36,6 @@ const uses = {
 const jobsOf = (path: string) => [
   parts[partOf(path)]!,
   ...(isInCi(path) ? [{ needs: ciNeeds }] : []),
-  ...(onOtherNode.filters.some((filter) => path.includes(filter)) ? [onOtherNode] : []),
 ]
 
 test.each(Object.entries(uses))('each job whose tests need %s installs it', (step, use) => {
@@ -62,11 +61,4 @@ test('a test skips itself only for a lack that no job has', () => {
     })
   })
   expect(unknown).toEqual([])
-})
-
-test('each filter for the other Node.js has files', () => {
-  const unused = onOtherNode.filters.filter(
-    (filter) => !files.some((path) => path.includes(filter)),
-  )
-  expect(unused).toEqual([])
 })
