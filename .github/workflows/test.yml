@@ -41,13 +41,13 @@ jobs:
     timeout-minutes: ${{ inputs.all && 120 || 45 }}
     steps:
       # The tests of rolling updates build the last release from the history.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       # git refuses a checkout that belongs to another user. A clone of it also checks the folder .git.
       - run: git config --global --add safe.directory '*'
       # The tests install MinIO, Python and other versions of PostgreSQL from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -64,8 +64,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: npm test -- --only format,types,lint,any-system
@@ -81,15 +81,15 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: npm run smoke
       - if: runner.os == 'Linux'
         run: npm run reference
       - if: runner.os == 'Linux'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reference
           path: reference
