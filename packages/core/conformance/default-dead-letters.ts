@@ -4,6 +4,8 @@ import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { fold } from '../src/contract/decide/fold.js'
 import { assertEqual } from './assert.js'
+import { giveUp } from './give-up.js'
+import { letterLimitTests } from './limited-dead-letters.js'
 import { prefixReadTests } from './prefix-dead-letters.js'
 import type { Suite } from './suite.js'
 import { eventsOf, iterate, nextOf, texts } from './support.js'
@@ -15,6 +17,7 @@ export function defaultLetterTests(suite: Suite): void {
     attemptTests(suite)
     topicTests(suite)
     ageTests(suite)
+    letterLimitTests(suite)
     readerTests(suite)
     prefixReadTests(suite)
   })
@@ -66,8 +69,8 @@ function topicTests({ test }: Suite): void {
   const long = `a/${'ä'.repeat(126)}`
   const cases: [string, ReadTopics, sources: string[], letters: string[]][] = [
     ['a list', ['a/1', 'b/1'], ['a/1', 'b/1'], ['a/1/dead-letters', 'b/1/dead-letters']],
-    ['a prefix', { prefix: 'a/' }, ['a/1', 'a/2'], ['a/dead-letters']],
-    ['all topics', '*', ['a', 'b'], ['dead-letters']],
+    ['a prefix', { prefix: 'a/' }, ['a/1', 'a/2'], ['a/1/dead-letters', 'a/2/dead-letters']],
+    ['all topics', '*', ['a', 'b'], ['a/dead-letters', 'b/dead-letters']],
     ['the longest name', long, [long], [`${long.slice(0, 117)}~HASH/dead-letters`]],
   ]
   for (const [name, topics, sources, letters] of cases) {
@@ -129,22 +132,6 @@ function ageTests({ test }: Suite): void {
     assertEqual((await log.describe('mails/dead-letters')).count, 0)
   })
 
-  test(
-    'expire with the limit of their shared topic',
-    { needs: ['clock', 'inProcess'] },
-    async (subject) => {
-      const { log, clock, inProcess } = subject
-      await log.setRetention('dead-letters', { ageMs: 60_000 })
-      await log.append('session-1', 'bad')
-      await inProcess.enforceRetention()
-      await giveUp(log, '*', 1)
-      assertEqual(texts(await eventsOf(log, 'dead-letters')), ['bad'])
-      clock.advance(120_000)
-      await inProcess.enforceRetention()
-      assertEqual(texts(await eventsOf(log, 'dead-letters')), [])
-    },
-  )
-
   test('keep an age limit of their own, and a named topic gets none', async ({ log }) => {
     await log.setRetention('mails', { ageMs: dayMs })
     await log.setRetention('mails/dead-letters', { ageMs: 9 * dayMs })
@@ -167,19 +154,19 @@ function ageTests({ test }: Suite): void {
     }
   })
 
-  test('of a prefix share no topic if their own has a limit', async ({ log }) => {
+  test('of a prefix take over the limits of their own topics', async ({ log }) => {
     await log.setRetention('a/1', { ageMs: dayMs })
     await log.setRetention('a/2', { bytes: 9000 })
     await log.setRetention('a/3', { count: 5 })
-    for (const topic of ['a/1', 'a/2', 'a/3', 'a/4']) await log.append(topic, topic)
-    await giveUp(log, { prefix: 'a/' }, 4)
+    for (const topic of ['a/1', 'a/2', 'a/3']) await log.append(topic, topic)
+    await giveUp(log, { prefix: 'a/' }, 3)
     const found: unknown[] = []
-    for (const topic of ['a/1/dead-letters', 'a/2/dead-letters', 'a/dead-letters'])
+    for (const topic of ['a/1/dead-letters', 'a/2/dead-letters', 'a/3/dead-letters'])
       found.push([texts(await eventsOf(log, topic)), await retentionOf(log, topic)])
     assertEqual(found, [
       [['a/1'], { ageMs: dayMs }],
       [['a/2'], { bytes: 9000 }],
-      [['a/3', 'a/4'], null],
+      [['a/3'], null],
     ])
   })
 
@@ -273,21 +260,6 @@ async function fail(log: EventLogApi, options: ConsumerOptions, count: number): 
   }
   await worker.close()
   return attempt
-}
-
-async function giveUp(
-  log: EventLogApi,
-  topics: ReadTopics,
-  count: number,
-  name = 'mailer',
-  options: ConsumerOptions = {},
-): Promise<void> {
-  const worker = log.consumer(topics, name, options)
-  const deliveries = iterate(worker)
-  for (let left = count; left > 0; left--)
-    await (await nextOf(deliveries)).nack({ permanent: true })
-  await worker.idle()
-  await worker.close()
 }
 
 async function attemptsIn(log: EventLogApi, topic: string): Promise<unknown[]> {

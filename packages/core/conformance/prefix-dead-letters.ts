@@ -3,11 +3,12 @@ import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ReadOptions } from '../src/contract/api/read-api.js'
 import { expireTopics } from '../src/contract/expiry/expire-topics.js'
 import { assertEqual } from './assert.js'
+import { giveUp } from './give-up.js'
 import type { Suite } from './suite.js'
-import { iterate, nextOf, texts } from './support.js'
+import { texts } from './support.js'
 
 const prefix = { prefix: 'order-' }
-const letters = 'order-/dead-letters'
+const letters = 'order-1/dead-letters'
 
 export function prefixReadTests({ test }: Suite): void {
   for (const isLate of [false, true]) {
@@ -58,9 +59,5 @@ export function prefixReadTests({ test }: Suite): void {
 
 async function fill(log: EventLogApi): Promise<void> {
   await log.append('order-1', ['a', 'b'])
-  const worker = log.consumer(prefix, 'biller')
-  const deliveries = iterate(worker)
-  for (let left = 2; left > 0; left--) await (await nextOf(deliveries)).nack({ permanent: true })
-  await worker.idle()
-  await worker.close()
+  await giveUp(log, prefix, 2)
 }

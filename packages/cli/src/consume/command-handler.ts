@@ -1,6 +1,6 @@
 /** Handles deliveries with the command of `goethe consume --exec`. */
 import { type Delivery, type TopicSelector, systemClock } from '@goethe/core'
-import { letterTopicOf, sharedLetterTopic } from '@goethe/core/engine'
+import { letterTopicOf } from '@goethe/core/engine'
 import { checkConsumerOptions, formatDuration, onAbort } from '@goethe/core/internal'
 import type { DeliveryHandler } from './delivery-loop.js'
 import { isByEnding, runForEvent } from './event-command.js'
@@ -84,11 +84,8 @@ function stopSignal(
 function whatFollows({ attempt, event }: Delivery, options: HandlerOptions): string {
   const { orderBy, deadLetter, retryDelay, delayFirstRetry } = options
   const given = { orderBy, maxAttempts: options.maxAttempts }
-  const { topics, maxAttempts } = checkConsumerOptions(options.topics, given)
+  const { maxAttempts } = checkConsumerOptions(options.topics, given)
   if (attempt >= maxAttempts) {
-    // The retention of the event's topic decides between the shared topic and its own.
-    if (deadLetter === undefined && sharedLetterTopic(topics.name) !== undefined)
-      return 'no attempts are left, so it becomes a dead letter'
     const topic = deadLetter ?? letterTopicOf(event.topic)
     return `no attempts are left, so it moves to ${escapeControls(topic)}`
   }

@@ -27,35 +27,17 @@ create function goethe.letter_retention(source jsonb) returns jsonb language sql
     jsonb_strip_nulls(jsonb_build_object('ageMs', source->'ageMs', 'bytes', source->'bytes')), '{}')
 $$;
 
--- The `letter_retention` for a letter of `store_letter`.
-create function goethe.retention_for(letter jsonb) returns jsonb language plpgsql stable as $$
-begin
-  return (
-    select goethe.letter_retention(retention)
-    from goethe.topics
-    where topic = split_part(letter->>'originTopics', E'\t', 1));
-end $$;
-
--- A default letter goes to the { ownTopic } of its source instead of a shared one if it has a
--- retention to take over.
-create function goethe.place_letter(letter jsonb) returns jsonb language plpgsql stable as $$
-begin
-  if letter->>'ownTopic' <> letter->>'topic' and goethe.retention_for(letter) is not null then
-    return letter || jsonb_build_object('topic', letter->'ownTopic');
-  end if;
-  return letter;
-end $$;
-
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless
 -- that is gone. The rest comes from the event's row. The caller holds the log's lock, and sets a
--- mark afterwards. If it creates its { ownTopic }, that takes over the retention of its source,
--- unless it has one. A process that `keeps_times` passes { keepsTime }.
+-- mark afterwards. If the letter creates a topic that { isDefault }, that takes over the retention
+-- of its source, unless it has one. A process that `keeps_times` passes { keepsTime }.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint)
 returns void language plpgsql as $$
 declare
   e goethe.stored_events;
   stored record;
-  inherits boolean := letter->>'topic' = letter->>'ownTopic'
+  source text := split_part(letter->>'originTopics', E'\t', 1);
+  inherits boolean := jsonb_exists(letter, 'isDefault')
     and not exists (select from goethe.topics where topic = letter->>'topic');
 begin
   select * into e
@@ -77,20 +59,14 @@ begin
     e.payload,
     now,
     jsonb_exists(letter, 'keepsTime'));
-  -- The last two columns are the topic of the failed event, and `is_settled`.
+  -- The last column is `is_settled`.
   insert into goethe.letters
-  values (
-    letter->>'topic',
-    stored.id,
-    stored.sequence,
-    c.consumer,
-    c.topics,
-    split_part(letter->>'originTopics', E'\t', 1),
-    false);
+  values (letter->>'topic', stored.id, stored.sequence, c.consumer, c.topics, source, false);
   if inherits then
     -- The next run of retention must look at the topic; see retention.sql.
     update goethe.topics
-    set retention = goethe.retention_for(letter), held_by = '', due_at = 0
+    set held_by = '', due_at = 0, retention = goethe.letter_retention(
+      (select s.retention from goethe.topics s where s.topic = source))
     where topic = letter->>'topic' and retention is null;
   end if;
 end $$;

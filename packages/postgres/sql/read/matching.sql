@@ -25,7 +25,7 @@ create function goethe.skips_letters_of(prefix text, topic text) returns boolean
 language sql immutable as $$
   select prefix is not null
     and topic <> prefix
-    and (topic = 'dead-letters' or right(topic, 13) = '/dead-letters')
+    and right(topic, 13) = '/dead-letters'
 $$;
 
 -- The search of a reader. For a prefix, `skips_letters` is the default, so that it also holds for

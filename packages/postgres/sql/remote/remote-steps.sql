@@ -401,5 +401,5 @@ begin
   c.wakes := c.wakes + 1;
   c.updated_at := c.clock_at - c.clock_offset;
   perform goethe.save_cursor(c), goethe.note_change();
-  return '{"hasChanged": true}' || goethe.describe_letters(settled.letters);
+  return '{"hasChanged": true}';
 end $$;

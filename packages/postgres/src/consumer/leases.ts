@@ -11,7 +11,6 @@ import {
   letterTopicOf,
   originalOf,
   retryDelayMs,
-  sharedLetterTopic,
   storedAttributes,
   unwantedEventText,
 } from '@goethe/core/engine'
@@ -46,8 +45,8 @@ export interface Settlement {
   readonly stack?: string | undefined
   /** The topic of a burial. */
   readonly deadLetter?: string | undefined
-  /** Only for a burial in the default topic; see `place_letter`. */
-  readonly ownTopic?: string | undefined
+  /** Only for a burial in the default topic; see `store_letter`. */
+  readonly isDefault?: true | undefined
   /** Gets the error if the log has not stored it. */
   readonly onEnd?: ((error: GoetheError | undefined) => void) | undefined
 }
@@ -133,13 +132,12 @@ export function burialOf(context: ConsumerContext, lease: Lease): Settlement | u
 }
 
 function letterTopicFor(
-  { settings: { deadLetter }, name }: ConsumerContext,
+  { settings: { deadLetter } }: ConsumerContext,
   { stored, isReplay }: Lease,
-): Pick<Settlement, 'deadLetter' | 'ownTopic'> {
+): Pick<Settlement, 'deadLetter' | 'isDefault'> {
   if (deadLetter !== undefined) return { deadLetter }
   const source = (isReplay && originalOf(stored)) || stored
-  const ownTopic = letterTopicOf(source.topic)
-  return { deadLetter: sharedLetterTopic(name.topics) ?? ownTopic, ownTopic }
+  return { deadLetter: letterTopicOf(source.topic), isDefault: true }
 }
 
 /** The same burial for the event as a redaction has left it. The error may quote what is gone. */
@@ -148,7 +146,7 @@ export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
 }
 
 export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): SettlementRow {
-  const { lease, action, attempts, delayMs, error, stack, deadLetter, ownTopic } = settlement
+  const { lease, action, attempts, delayMs, error, stack, deadLetter, isDefault } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
   const givenUp = { ...name, attempts, error, stack }
@@ -163,7 +161,7 @@ export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlemen
       originTopics,
       originIds,
       isWhole,
-      ownTopic,
+      isDefault,
       keepsTime: true,
     },
   }

@@ -87,7 +87,7 @@ export class WorkerCalls {
       const refusal = answer.refused[index]
       if (refusal === 'redacted') await this.#buryAgain(settlement)
       else if (refusal === 'ended') settlement.onEnd?.(deliveryEndedError())
-      else this.#confirm(settlement, answer)
+      else this.#confirm(settlement)
     }
     this.#sent = []
     return { ...answer, leased: leasesOf(answer, lease, askedAtMs), askedAtMs }
@@ -115,8 +115,8 @@ export class WorkerCalls {
     }
   }
 
-  #confirm(settlement: Settlement, answer: ConsumeAnswer): void {
-    reportBurial(this.#context, settlement, answer)
+  #confirm(settlement: Settlement): void {
+    reportBurial(this.#context, settlement)
     settlement.onEnd?.(undefined)
   }
 
@@ -162,13 +162,12 @@ export function reportDifferences(
 export function reportBurial(
   { emit, name }: ConsumerContext,
   { lease, deadLetter, attempts, error }: Settlement,
-  { letterTopics }: Pick<ConsumeAnswer, 'letterTopics'>,
 ): void {
   if (deadLetter === undefined) return
   emit('deadLetter', {
     event: eventOf(lease),
     consumer: name.consumer,
-    deadLetter: letterTopics?.[String(lease.stored.id)] ?? deadLetter,
+    deadLetter,
     attempts,
     error,
   })

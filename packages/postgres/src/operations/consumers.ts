@@ -135,7 +135,7 @@ export interface SettlementRow {
     readonly originTopics: unknown
     readonly originIds: unknown
     readonly isWhole: boolean
-    readonly ownTopic?: string | undefined
+    readonly isDefault?: Flag
     readonly keepsTime?: true
   }
 }
@@ -174,8 +174,6 @@ export interface ConsumeAnswer extends Standing, LeasedEvents {
   readonly fenced?: 'taken' | 'deleted'
   readonly refused: Readonly<Record<number, 'ended' | 'redacted'>>
   readonly hasChanged: boolean
-  /** The topics of the new dead letters, by the ids of their deliveries. */
-  readonly letterTopics?: Readonly<Record<Id, string>>
   /** See losses.sql. */
   readonly lost?: number
   readonly limitDiffers?: boolean

@@ -8,9 +8,8 @@ import { LogEvent } from '../api/log-event.js'
 import { isOwnTopic } from './own-records.js'
 import { withTime } from './timed-attributes.js'
 
-/** The last part of the name of each default dead-letter topic. */
-export const lettersName = 'dead-letters'
-const lettersEnd = `/${lettersName}`
+/** The end of the name of each default dead-letter topic. */
+export const lettersEnd = '/dead-letters'
 
 /** Where a dead letter comes from; undefined for any other event. */
 export function originOf({
@@ -92,7 +91,7 @@ export function isUnaskedLetter(
 /** The part of `isUnaskedLetter` that needs only the topic. */
 export function skipsLettersOf(selector: CheckedTopics, topic: string): boolean {
   if (selector.type !== 'prefix' || topic === selector.prefix) return false
-  return (topic === lettersName || topic.endsWith(lettersEnd)) && selector.matches(topic)
+  return topic.endsWith(lettersEnd) && selector.matches(topic)
 }
 
 /** Whether a read, a seek or a histogram leaves out each `isUnaskedLetter`. '*' is the whole log, so it has them. */

@@ -1,7 +1,7 @@
 /** Finds the topics whose trims may leave a state or a read model incomplete. */
 import type { BasicLogApi } from '../api/api.js'
-import { letterTopicOf } from '../consumer/letter-topic.js'
 import { onlyMarksPlace } from '../cursor/place-markers.js'
+import { lettersEnd } from '../format/dead-letter-origin.js'
 import { isOwnTopic } from '../format/own-records.js'
 
 const pageSize = 100
@@ -11,10 +11,9 @@ export async function* trimmedTopics(
   log: Pick<BasicLogApi, 'topics'>,
   prefix: string,
 ): AsyncGenerator<string, void, undefined> {
-  const endOfLetters = letterTopicOf('')
   for (let after: string | undefined; ;) {
     const page = await log.topics({ prefix, trimmedAfter: 0n, after, limit: pageSize })
-    yield* page.filter((topic) => !isOwnTopic(topic) && !topic.endsWith(endOfLetters))
+    yield* page.filter((topic) => !isOwnTopic(topic) && !topic.endsWith(lettersEnd))
     if (page.length < pageSize) return
     after = page.at(-1)
   }

@@ -1,10 +1,6 @@
 /** Stores the retention of topics, and passes it on to their default dead-letter topics. */
 import type { Retention } from '../../../contract/api/topic-api.js'
-import {
-  letterRetention,
-  letterTopicOf,
-  sharedLetterTopic,
-} from '../../../contract/consumer/letter-topic.js'
+import { letterRetention, letterTopicOf } from '../../../contract/consumer/letter-topic.js'
 import { encodeTopicRecord, isSameRetention } from '../../../contract/format/topic-record.js'
 import type { StoreOperation } from '../../store/store.js'
 import type { TrimContext } from '../trim-context.js'
@@ -42,10 +38,10 @@ export async function storeRetention(
   return stored
 }
 
-/** Chooses the default topic for a dead letter of `source`, and lets `write` append it there. `topics` are its consumer's. */
+/** Lets `write` append a dead letter of `source` to the default topic, and resolves with that topic. */
 export async function writeDefaultLetter(
   context: TrimContext,
-  { topics, source }: { topics: string; source: string },
+  source: string,
   write: (topic: string) => Promise<void>,
   onRetention: (topic: string, retention: Retention | null) => void,
 ): Promise<string> {
@@ -53,7 +49,7 @@ export async function writeDefaultLetter(
   // The write of the letter reports a broken store.
   const state = states.peek(source) ?? (await states.load(source).catch(() => undefined))
   const isBounded = letterRetention(state?.record?.retention) !== null
-  const topic = (isBounded ? undefined : sharedLetterTopic(topics)) ?? letterTopicOf(source)
+  const topic = letterTopicOf(source)
   // Most letters change nothing, and must not cost a commit of their own.
   const mayBeFirst = isBounded && states.peek(topic)?.record === undefined
   const inherited = mayBeFirst
