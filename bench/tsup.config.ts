@@ -15,7 +15,7 @@ export default defineConfig({
     'file-sender': 'cluster/file-sender.ts',
   },
   format: 'esm',
-  target: 'node20',
+  target: 'node26',
   platform: 'node',
   clean: true,
   external: [/^@goethe\//, 'classic-level', 'memory-level'],

@@ -13,7 +13,7 @@ export function packageConfig(entry, { portable = false, esbuildPlugins = [] } =
   return {
     entry,
     format: 'esm',
-    target: portable ? 'es2022' : 'node20.19',
+    target: portable ? 'es2024' : 'node26',
     platform: portable ? 'neutral' : 'node',
     clean: true,
     sourcemap: true,

@@ -66,7 +66,7 @@ async function writePackage(name: string, folder: string): Promise<void> {
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     banner: name === '@grpc/grpc-js' ? { js: realImmediate } : {},
     plugins: [builtinsWithoutRequire, noteBundledFiles],
   })

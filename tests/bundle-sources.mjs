@@ -24,7 +24,7 @@ export async function bundleSources(folder, plugins = [], checkout) {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     loader: { '.sql': 'text' },
     external: ['classic-level', 'fs-native-extensions'],
     tsconfig: join(checkout ?? root, 'tsconfig.base.json'),

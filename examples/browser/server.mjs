@@ -39,7 +39,7 @@ async function bundle() {
     entryPoints: [pathTo('page.ts')],
     bundle: true,
     format: 'esm',
-    target: 'es2022',
+    target: 'es2024',
     write: false,
     logLevel: 'silent',
     // The tsconfig.json of the workspace would resolve packages to their sources instead of the

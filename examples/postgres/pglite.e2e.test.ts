@@ -5,8 +5,7 @@ import { integer, jsonb, pgTable, text, timestamp } from 'drizzle-orm/pg-core'
 import { drizzle } from 'drizzle-orm/pglite'
 import { type PostgresLog, openPostgresLog } from 'goethe/postgres'
 import { Projection, postgresStore } from 'goethe/projections'
-import type { Kysely as EarlierKysely } from 'kysely'
-import { Kysely, PGliteDialect } from 'kysely-with-pglite'
+import { Kysely, PGliteDialect } from 'kysely'
 import type { Pool } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as withDrizzle from './with-drizzle.js'
@@ -33,13 +32,8 @@ const libraries = {
   Drizzle: (order: string, item: string) =>
     withDrizzle.placeOrder(drizzle(database), log, order, item),
   Kysely(order: string, item: string) {
-    const db = new Kysely({ dialect: new PGliteDialect({ pglite: database }) })
-    return withKysely.placeOrder(
-      db as unknown as EarlierKysely<withKysely.Tables>,
-      log,
-      order,
-      item,
-    )
+    const db = new Kysely<withKysely.Tables>({ dialect: new PGliteDialect({ pglite: database }) })
+    return withKysely.placeOrder(db, log, order, item)
   },
 }
 

@@ -5,7 +5,7 @@ export default defineConfig({
   entry: { simulate: 'simulation/main.ts' },
   outDir: 'node_modules/.simulation',
   format: 'esm',
-  target: 'node20.19',
+  target: 'node26',
   noExternal: [/^@goethe\//],
   esbuildOptions(options) {
     // tsconfig.base.json has the paths of all other packages.

@@ -25,7 +25,7 @@ export async function pageModule() {
     bundle: true,
     minify: true,
     format: 'esm',
-    target: 'es2022',
+    target: 'es2024',
     jsx: 'automatic',
     jsxImportSource: 'preact',
     charset: 'utf8',

@@ -93,12 +93,12 @@ function install() {
   })
 }
 
-/** pnpm keeps a lockfile of what it has installed. It is shorter after an install with a filter. */
+/** pnpm keeps a lockfile of what it has installed. It is shorter after an install with a filter, and lacks the first document, which pins pnpm. */
 function hasAllDependencies() {
   const installed = inRoot('node_modules/.pnpm/lock.yaml')
   return (
     existsSync(installed) &&
-    readFileSync(installed).equals(readFileSync(inRoot('pnpm-lock.yaml'))) &&
+    readFileSync(inRoot('pnpm-lock.yaml'), 'utf8').endsWith(readFileSync(installed, 'utf8')) &&
     missingTools().length === 0
   )
 }

@@ -1,5 +1,6 @@
 // For `node --import`: lets the process import the TypeScript sources.
-import { register } from 'node:module'
+import { registerHooks } from 'node:module'
+import { load, resolve } from './source-hooks.mjs'
 
-register('./source-hooks.mjs', import.meta.url)
+registerHooks({ resolve, load })
 process.setSourceMapsEnabled(true)

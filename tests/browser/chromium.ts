@@ -91,7 +91,7 @@ export async function bundle(file: string): Promise<string> {
     entryPoints: [fileURLToPath(new URL(file, import.meta.url))],
     bundle: true,
     format: 'esm',
-    target: 'es2022',
+    target: 'es2024',
     write: false,
     logLevel: 'silent',
     // The tsconfig.json of the workspace would resolve packages to their sources instead of the

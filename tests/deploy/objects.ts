@@ -67,7 +67,7 @@ function fieldProblems(objects: readonly KubernetesObject[]): string[] {
     skipLibCheck: true,
     module: ts.ModuleKind.NodeNext,
     target: ts.ScriptTarget.ES2022,
-    lib: ['lib.es2022.d.ts'],
+    lib: ['lib.es2024.d.ts'],
     types: [],
   }
   const host = ts.createCompilerHost(options)

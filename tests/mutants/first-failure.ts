@@ -109,6 +109,7 @@ function runVitest(
   })
 }
 
+/** A title may continue that of its suite, which Vitest separates with ` > `. */
 function patternOf(texts: readonly string[]): string {
-  return texts.map((text) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|')
+  return texts.map((text) => text.split(' ').map(RegExp.escape).join('(?: >)? ')).join('|')
 }

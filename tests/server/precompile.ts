@@ -35,7 +35,7 @@ async function joinModules(outfile: string): Promise<void> {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     define: { 'import.meta.url': url },
     plugins: [requiredPackages],
     logLevel: 'error',

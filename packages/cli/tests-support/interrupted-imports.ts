@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { EventLog } from '@goethe/core'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { TestServer, memoryLog } from '../../client/tests-support/test-server.js'
 import { runGoethe } from './run-goethe.js'
@@ -36,7 +36,7 @@ export function interruptedImports(
     percent: fc.nat(99),
     liveTopics: fc.subarray(['a', 'b', 'c']),
   })
-  return fc.asyncProperty(
+  return fc.property(
     fc.array(anyRow, { minLength: 10, maxLength: 30 }),
     fc.array(anyStop, { minLength: 1, maxLength: 3 }),
     async (values, stops) => {

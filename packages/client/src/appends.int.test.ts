@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { constants, createServer } from 'node:http2'
+import { type ServerHttp2Stream, constants, createServer } from 'node:http2'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { type EventLog, GoetheError, type Receipt, systemClock } from '@goethe/core'
@@ -78,7 +78,7 @@ it.each([
 )
 
 it('a sent append has an unknown outcome if an overloaded gateway resets its stream', async () => {
-  const gateway = createServer().on('stream', (stream) => {
+  const gateway = createServer().on('stream', (stream: ServerHttp2Stream) => {
     stream.on('error', () => undefined)
     stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true })
     stream.once('data', () => stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM))

@@ -150,7 +150,7 @@ export class TcpProxy {
   }
 
   #pass(link: Link, direction: Direction, from: Socket, to: Socket): void {
-    from.on('data', (bytes) => {
+    from.on('data', (bytes: Buffer) => {
       const left = link.left[direction]
       if (bytes.length < left) {
         link.left[direction] = left - bytes.length

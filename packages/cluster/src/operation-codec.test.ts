@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../core/tests-support/seeds.js'
 import { type Operation, decodeOperations, encodeOperations } from './operation-codec.js'
@@ -21,8 +21,8 @@ const operations = fc.array(operation, { maxLength: 20 }).filter((some) => {
 const corrupt = expect.objectContaining({ code: 'GOETHE_CORRUPT' })
 
 describe('encoded operations', () => {
-  it('are decoded as they were encoded', () => {
-    fc.assert(
+  it('are decoded as they were encoded', async () => {
+    await fc.assert(
       fc.property(operations, (some) => {
         expect(decodeOperations(encodeOperations(some))).toEqual(some)
       }),
@@ -51,8 +51,8 @@ describe('encoded operations', () => {
     expect(decodeOperations(encoded)).toEqual([replacing])
   })
 
-  it('are GOETHE_CORRUPT if they end within an operation', () => {
-    fc.assert(
+  it('are GOETHE_CORRUPT if they end within an operation', async () => {
+    await fc.assert(
       fc.property(operations, fc.nat(), (some, at) => {
         const encoded = encodeOperations(some)
         const ends = some.flatMap((one, index) => {
@@ -72,8 +72,8 @@ describe('encoded operations', () => {
     )
   })
 
-  it('are decoded or GOETHE_CORRUPT, whatever their bytes', () => {
-    fc.assert(
+  it('are decoded or GOETHE_CORRUPT, whatever their bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (noise) => {
         try {
           const decoded = decodeOperations(noise)

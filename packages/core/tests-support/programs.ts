@@ -20,7 +20,7 @@ export async function program(name: string, packageFolder = corePackage): Promis
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     alias: {
       '@goethe/core/internal': sourceOf('internal'),
       '@goethe/core/repair': sourceOf('repair'),

@@ -5,7 +5,7 @@
  *
  * GOETHE_TEST_RUNS=10 makes ten times as many runs of each. Plain `npm test` makes a tenth of them.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { Random } from './random.js'
 

@@ -1,5 +1,5 @@
 /** Runs before each test file. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import './equal-bytes.js'
 import { firstSeed, runCount } from './seeds.js'
 

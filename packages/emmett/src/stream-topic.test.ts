@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { streamOf, topicOf } from './stream-topic.js'
 
@@ -7,7 +7,7 @@ test('a topic has the name of its stream, without the characters that topics can
   expect(topicOf('shopping_cart:17')).toBe('shopping_cart%3A17')
 })
 
-test('the name of a stream comes back from its topic, whatever it is', () => {
+test('the name of a stream comes back from its topic, whatever it is', async () => {
   const parts = fc.constantFrom(
     '%',
     ':',
@@ -27,7 +27,7 @@ test('the name of a stream comes back from its topic, whatever it is', () => {
     fc.string({ unit: 'binary' }),
     fc.array(parts).map((all) => all.join('')),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(names, (name) => streamOf(topicOf(name)) === name),
     { numRuns: 1000 },
   )

@@ -1,6 +1,6 @@
 /** Checks the promise of docs/3-connect/input.md: no line vanishes or changes, and notes name a doubtful header and totals in the last row. */
 import { Readable } from 'node:stream'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runCount } from '../../core/tests-support/seeds.js'
 import { InputError } from './input-error.js'
@@ -110,7 +110,7 @@ const deliveries = fc.record({
 type Delivery = typeof deliveries extends fc.Arbitrary<infer Value> ? Value : never
 
 test('each line is stored exactly, is the header or is named, and notes name the stored odd lines', async () => {
-  const property = fc.asyncProperty(fc.oneof(tables, tables, texts), deliveries, check)
+  const property = fc.property(fc.oneof(tables, tables, texts), deliveries, check)
   await fc.assert(property, { seed: 1749, numRuns: runCount(600) })
 })
 

@@ -1,6 +1,6 @@
 import { PassThrough, Readable } from 'node:stream'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { InputError } from './input-error.js'
 import { type InputOptions, recordsOf } from './input-records.js'
@@ -57,7 +57,7 @@ describe('--array-field', () => {
 
   test('any values are read, and any others are passed over', () =>
     fc.assert(
-      fc.asyncProperty(fc.jsonValue(), fc.array(fc.jsonValue()), async (other, items) => {
+      fc.property(fc.jsonValue(), fc.array(fc.jsonValue()), async (other, items) => {
         const text = JSON.stringify({ before: other, items, after: other })
         const expected = items.map((item) => JSON.stringify(item))
         expect(await read(text, { arrayField: 'items' })).toEqual(expected)
@@ -179,7 +179,7 @@ describe('--comment', () => {
 
   test('sees the same quoted values as the parser of tables', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.constantFrom('"', ',', '\n', '\n#', 'a', ' '), { size: 'medium' }),
         async (parts) => {
           const text = `${parts.join('')}\n`

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { runCount } from '../../core/tests-support/seeds.js'
 import { recordsOf } from './input-records.js'
@@ -40,7 +40,7 @@ test('a table is read rightly, and a note or an error names each odd line', asyn
     end: fc.constantFrom('\n', '\r\n'),
     chunkBytes,
   })
-  const property = fc.asyncProperty(tables, async (table) => {
+  const property = fc.property(tables, async (table) => {
     const { delimiter, above, columns, totals, footer } = table
     // The docs say that a footer with a value for each column is a row.
     fc.pre(footer.every((line) => line.split(delimiter).length !== columns))
@@ -81,7 +81,7 @@ test('a table is read rightly, and a note or an error names each odd line', asyn
 
 test('a file stores nothing of JSON behind remarks, and the error names the first one', async () => {
   const documents = fc.constantFrom('[\n  {"a": 1}\n]', '  {\n"a": 1\n}', '[{"a":1},{"a":2}]')
-  const property = fc.asyncProperty(comments, documents, chunkBytes, async (above, json, bytes) => {
+  const property = fc.property(comments, documents, chunkBytes, async (above, json, bytes) => {
     fc.pre(above.length > 0)
     const { events, said, hasStopped } = await read('t.json', [...above, json].join('\n'), bytes)
     expect({ events, hasStopped }).toEqual({ events: [], hasStopped: true })

@@ -27,7 +27,7 @@ export function readOperationTable(): TableEntry[] {
   const program = ts.createProgram(Object.keys(interfaces), {
     strict: true,
     types: [],
-    lib: ['lib.es2023.d.ts'],
+    lib: ['lib.es2024.d.ts'],
     module: ts.ModuleKind.Preserve,
     paths: { '@goethe/core/engine': [fileOf('../../core/src/engine.ts')] },
   })

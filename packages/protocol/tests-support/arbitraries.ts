@@ -18,7 +18,7 @@ import {
 } from '@goethe/core/internal'
 import { create, toBinary } from '@bufbuild/protobuf'
 import { crc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { SentAppend, StreamedAppend } from '../src/codecs/append-codec.js'
 import type { SentConflict } from '../src/codecs/conflict-codec.js'
 import type { ConsumeCommand, ConsumeReport } from '../src/codecs/consume-codec.js'

@@ -1,5 +1,5 @@
 /** Bytes that are no message of ours. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 
 /** Any bytes, and bytes that look like fields. */

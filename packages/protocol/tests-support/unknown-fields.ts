@@ -1,6 +1,6 @@
 /** What a later version might add to a message, which this one has to pass over. */
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** Bytes of fields whose numbers no message has. */
 export const unknownFields: fc.Arbitrary<Uint8Array> = fc

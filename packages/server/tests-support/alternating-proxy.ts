@@ -41,9 +41,11 @@ export function grpcProxy(ports: readonly number[]): Promise<Proxy> {
     return sessions.get(port)!
   }
   let count = 0
-  const server = http2.createServer(options).on('stream', (stream, headers) => {
-    relay(stream, sessionOf(ports[count++ % ports.length]!).request(headers))
-  })
+  const server = http2
+    .createServer(options)
+    .on('stream', (stream: http2.ServerHttp2Stream, headers) => {
+      relay(stream, sessionOf(ports[count++ % ports.length]!).request(headers))
+    })
   return listen(server, 'goethe', () => sessions.forEach((session) => session.destroy()))
 }
 

@@ -39,6 +39,7 @@ const notForwarded = new Set([
 export interface ForwardingLog extends Omit<EventLogApi, 'close' | typeof Symbol.asyncDispose> {}
 
 /** Passes each call to the log itself if this process owns it, and otherwise to a client of the owner. */
+// oxlint-disable-next-line typescript/no-unsafe-declaration-merging -- the static block defines the merged methods
 export class ForwardingLog implements SharedLog {
   readonly #participant: Participant
   /** What this process has asked for. */

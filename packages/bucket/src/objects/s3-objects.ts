@@ -195,7 +195,10 @@ export class S3Objects implements ObjectStore {
     path: string,
     { body, headers: extra, signal }: Partial<Request> = {},
   ): Promise<Answer> {
-    const hash = await subtle.digest('SHA-256', body ?? new Uint8Array(0))
+    const hash = await subtle.digest(
+      'SHA-256',
+      (body ?? new Uint8Array(0)) as Uint8Array<ArrayBuffer>,
+    )
     const headers = {
       ...extra,
       ...(body && { 'Content-Length': body.length }),

@@ -1,5 +1,5 @@
 import { BatchAppender } from '@goethe/input'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { test, vi } from 'vitest'
 import { runsAll } from '../../../core/tests-support/all-tests.js'
 import { type Kill, interruptedImports, variants } from '../../tests-support/interrupted-imports.js'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runsAll } from '../../../core/tests-support/all-tests.js'
 import { resultOf, startGoethe } from '../../tests-support/goethe-process.js'

@@ -1,5 +1,5 @@
 import { durationInWords, formatDuration } from '@goethe/core/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseAge, parseDuration, parsePositiveDuration } from './duration.js'
 
@@ -34,8 +34,8 @@ test.each([
   expect(formatDuration(ms)).toBe(text)
 })
 
-test('a duration in words can be parsed again', () => {
+test('a duration in words can be parsed again', async () => {
   expect(durationInWords(5_400_000)).toBe('1 hour 30 minutes')
   const ages = fc.integer({ min: 1, max: 10 ** 13 })
-  fc.assert(fc.property(ages, (ms) => parseAge(durationInWords(ms)) === ms))
+  await fc.assert(fc.property(ages, (ms) => parseAge(durationInWords(ms)) === ms))
 })

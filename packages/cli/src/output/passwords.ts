@@ -3,10 +3,8 @@
  * The placeholder in an example such as `user:password@host` stays.
  */
 export function withoutPasswords(text: string): string {
-  return (
-    text
-      // An address that was taken for a path has lost one of its two slashes.
-      .replaceAll(/(:\/\/?[^\s:/]*:)(?!password@host\b)\S+@/g, '$1***@')
-      .replaceAll(/([?&](?:ssl)?password=)[^\s&'"]+/g, '$1***')
-  )
+  return text
+    // An address that was taken for a path has lost one of its two slashes.
+    .replaceAll(/(:\/\/?[^\s:/]*:)(?!password@host\b)\S+@/g, '$1***@')
+    .replaceAll(/([?&](?:ssl)?password=)[^\s&'"]+/g, '$1***')
 }

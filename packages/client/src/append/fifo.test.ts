@@ -1,15 +1,15 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Fifo } from './fifo.js'
 
-it('does what an array does', () => {
+it('does what an array does', async () => {
   const step = fc.oneof(
     { weight: 6, arbitrary: fc.constant('push' as const) },
     { weight: 5, arbitrary: fc.constant('shift' as const) },
     fc.constant('unshift' as const),
     fc.constant('filter' as const),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 400, size: 'max' }), (steps) => {
       const fifo = new Fifo<number>()
       let array: number[] = []

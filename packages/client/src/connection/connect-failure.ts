@@ -72,15 +72,13 @@ const explanations: Record<ConnectFailureReason, (where: string) => string> = {
 function withoutFrame(details: string): string {
   const text = /Last error: (.*?)(?:\. Resolution note:.*)?$/s.exec(details)?.[1] ?? details
   const [, reason = text] = /SSL routines:[^:]*:([^:]+):/.exec(text) ?? []
-  return (
-    reason
-      .replace(/^Error: /, '')
-      .replace(/\s*\(\d{4}-[\dT:.-]+Z\)$/, '')
-      // Newer versions of Node.js add advice about the machine's own certificates, which does not
-      // apply here.
-      .replace(/; if the root CA is installed locally.*$/, '')
-      .trim()
-  )
+  return reason
+    .replace(/^Error: /, '')
+    .replace(/\s*\(\d{4}-[\dT:.-]+Z\)$/, '')
+    // Newer versions of Node.js add advice about the machine's own certificates, which does not
+    // apply here.
+    .replace(/; if the root CA is installed locally.*$/, '')
+    .trim()
 }
 
 function reasonOf(text: string): ConnectFailureReason {

@@ -11,7 +11,7 @@ afterEach(() => server?.close())
 /** Returns the error of a call that the server ends in the given way. */
 async function failureOf(end: (stream: ServerHttp2Stream) => void): Promise<unknown> {
   server = createServer()
-  server.on('stream', (stream) => {
+  server.on('stream', (stream: ServerHttp2Stream) => {
     stream.on('error', () => {})
     end(stream)
   })

@@ -1,5 +1,11 @@
 import { once } from 'node:events'
-import { connect, constants, createSecureServer, createServer } from 'node:http2'
+import {
+  type ServerHttp2Stream,
+  connect,
+  constants,
+  createSecureServer,
+  createServer,
+} from 'node:http2'
 import net from 'node:net'
 import { join } from 'node:path'
 import { credentials } from '@grpc/grpc-js'
@@ -27,7 +33,7 @@ it.runIf(process.platform !== 'win32').each(['plain text', 'TLS'])(
       ? createServer({ settings })
       : createSecureServer({ settings, cert, key })
     server.on('session', (session) => session.setLocalWindowSize(mebibyte))
-    server.on('stream', (stream) => {
+    server.on('stream', (stream: ServerHttp2Stream) => {
       stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true })
       stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' }))
       stream.on('error', () => undefined).pipe(stream)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isGoetheError } from '@goethe/core'
 import { logFormatMax } from '@goethe/core/internal'
 import { describe, expect, it } from 'vitest'
@@ -65,8 +65,8 @@ function about(from: string, changes: object): GossipMessage {
 }
 
 describe('encoded gossip', () => {
-  it('is decoded as it was encoded', () => {
-    fc.assert(
+  it('is decoded as it was encoded', async () => {
+    await fc.assert(
       fc.property(message, (value) => {
         expect(decodeGossip(encodeGossip(value))).toEqual(value)
       }),
@@ -95,8 +95,8 @@ describe('encoded gossip', () => {
     },
   )
 
-  it('throws only GOETHE_CORRUPT, whatever it contains', () => {
-    fc.assert(
+  it('throws only GOETHE_CORRUPT, whatever it contains', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         try {
           decodeGossip(new TextEncoder().encode(JSON.stringify(value)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../core/tests-support/seeds.js'
 import { calm, gossipOf } from '../../tests-support/gossip-world.js'
@@ -192,13 +192,13 @@ describe('gossip in any order, with losses and repetitions', () => {
     { weight: 1, arbitrary: fc.record({ act: fc.constant('restart' as const), who: fc.nat(3) }) },
   )
 
-  it('never replaces a state by an older one, and all members agree in the end', () => {
-    fc.assert(
+  it('never replaces a state by an older one, and all members agree in the end', async () => {
+    await fc.assert(
       fc.property(
         fc.array(act, { maxLength: 120 }),
-        fc.infiniteStream(fc.nat(1e6)),
+        fc.iterator(fc.nat(1e6), { minLength: Infinity }),
         (acts, chance) => {
-          const random = (): number => chance.next().value / (1e6 + 1)
+          const random = (): number => chance.next().value! / (1e6 + 1)
           const start = (name: string, generation: number): Gossip => {
             const gossip = gossipOf(name, { random, generation, fanout: 3 })
             gossip.step({ type: 'peers', nowMs: 0, members: names })

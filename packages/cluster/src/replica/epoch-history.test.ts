@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EpochHistory } from './epoch-history.js'
 import { origin, type JournalPosition } from './position.js'
@@ -39,8 +39,8 @@ const step = fc.oneof(
 )
 
 describe('EpochHistory', () => {
-  it('agrees with a list of all entries', () => {
-    fc.assert(
+  it('agrees with a list of all entries', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const history = new EpochHistory(origin)
         const plain = new PlainHistory()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { JournalSizes } from './journal-sizes.js'
 
@@ -38,7 +38,7 @@ describe('JournalSizes', () => {
     }
   })
 
-  it('agrees with a list of all entries, up to a step', () => {
+  it('agrees with a list of all entries, up to a step', async () => {
     const step = 50
     const change = fc.oneof(
       fc.record({ type: fc.constant('append' as const), bytes: fc.nat(step) }),
@@ -47,7 +47,7 @@ describe('JournalSizes', () => {
         share: fc.double({ min: 0, max: 1, noNaN: true }),
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 80 }), fc.nat(1_000), (changes, bytesMax) => {
         const sizes = new JournalSizes(step)
         let [list, base]: [number[], number] = [[], 0]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { FrameError, type FrameKind, FrameReader, encodeFrame, frameKinds } from './frame.js'
 
@@ -37,9 +37,9 @@ function read(bytes: Buffer, lengths: number[] = [], checksum = true, bodyBytesM
 }
 
 describe('frames', () => {
-  test('are decoded as they were encoded, however the bytes arrive', () => {
+  test('are decoded as they were encoded, however the bytes arrive', async () => {
     const lengths = fc.array(fc.integer({ min: 1, max: 70_000 }), { maxLength: 10 })
-    fc.assert(
+    await fc.assert(
       fc.property(frames, lengths, fc.boolean(), (sent, lengths, checksum) => {
         const bytes = Buffer.concat(
           sent.flatMap(({ kind, parts }) => encodeFrame(kind, parts, checksum)),
@@ -53,9 +53,9 @@ describe('frames', () => {
     )
   })
 
-  test('with a changed bit are refused, or stay incomplete', () => {
+  test('with a changed bit are refused, or stay incomplete', async () => {
     const change = fc.tuple(fc.nat(), fc.nat(7))
-    fc.assert(
+    await fc.assert(
       fc.property(kind, fc.uint8Array({ maxLength: 100 }), change, (kind, body, [at, bit]) => {
         const bytes = Buffer.concat(encodeFrame(kind, [body], true))
         bytes[at % bytes.length]! ^= 1 << bit

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 import { GoetheError } from '@goethe/core'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { TestPeer, sharedSecret } from '../../tests-support/peers.js'
 import { type FrameKind, FrameReader, encodeFrame, frameKinds } from './frame.js'
@@ -68,7 +68,7 @@ describe('a member that listens', () => {
   test('survives any bytes, and still serves others', async () => {
     await using b = await TestPeer.start('b')
     await fc.assert(
-      fc.asyncProperty(bytes, async (parts) => {
+      fc.property(bytes, async (parts) => {
         const { socket, closed } = await open(b)
         socket.resume()
         socket.end(Buffer.concat(parts))
@@ -91,7 +91,7 @@ describe('a member that listens', () => {
     })
     const purpose = fc.constantFrom<PeerPurpose>('replica', 'gossip', 'fetch', 'forward')
     await fc.assert(
-      fc.asyncProperty(purpose, bytes, async (purpose, parts) => {
+      fc.property(purpose, bytes, async (purpose, parts) => {
         const { socket, closed } = await openAsMember(b, purpose)
         socket.end(Buffer.concat(parts))
         await closed
@@ -219,7 +219,7 @@ describe('a member that connects', () => {
     await using a = await TestPeer.start('a')
     const failures = () => a.transport.peerCounters().get('b')?.failures ?? 0
     await fc.assert(
-      fc.asyncProperty(bytes, async (parts) => {
+      fc.property(bytes, async (parts) => {
         answer = Buffer.concat(parts)
         const before = failures()
         a.problems.length = 0

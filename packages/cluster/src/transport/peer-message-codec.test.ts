@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { JournalEntry, PeerMessage, PeerMessageBody } from '../replica/messages.js'
 import { decodePeerMessage, encodeAppend, encodePeerMessage } from './peer-message-codec.js'
@@ -104,16 +104,16 @@ function outcome(bytes: Uint8Array): unknown {
 }
 
 describe('a message between members', () => {
-  test('is decoded as it was encoded', () => {
-    fc.assert(
+  test('is decoded as it was encoded', async () => {
+    await fc.assert(
       fc.property(messages, (message) => {
         expect(comparable(decodePeerMessage(bytesOf(message)))).toEqual(comparable(message))
       }),
     )
   })
 
-  test('is refused if it is cut off anywhere', () => {
-    fc.assert(
+  test('is refused if it is cut off anywhere', async () => {
+    await fc.assert(
       fc.property(messages, fc.nat(), (message, cut) => {
         const bytes = bytesOf(message)
         expect(outcome(bytes.subarray(0, cut % bytes.length))).toBe('GOETHE_CORRUPT')
@@ -121,16 +121,16 @@ describe('a message between members', () => {
     )
   })
 
-  test('is refused if bytes follow its end', () => {
-    fc.assert(
+  test('is refused if bytes follow its end', async () => {
+    await fc.assert(
       fc.property(messages, (message) => {
         expect(outcome(Buffer.concat([bytesOf(message), Buffer.of(0)]))).toBe('GOETHE_CORRUPT')
       }),
     )
   })
 
-  test('with a changed byte is refused, or is another valid message', () => {
-    fc.assert(
+  test('with a changed byte is refused, or is another valid message', async () => {
+    await fc.assert(
       fc.property(messages, fc.nat(), fc.integer({ min: 1, max: 255 }), (message, at, change) => {
         const bytes = bytesOf(message)
         bytes[at % bytes.length]! ^= change
@@ -141,9 +141,9 @@ describe('a message between members', () => {
     )
   })
 
-  test('is refused or decoded, whatever its bytes', () => {
+  test('is refused or decoded, whatever its bytes', async () => {
     const kind = fc.integer({ min: 1, max: 14 })
-    fc.assert(
+    await fc.assert(
       fc.property(kind, fc.uint8Array({ maxLength: 200 }), (kind, rest) => {
         const found = outcome(Buffer.concat([Buffer.of(1, kind), rest]))
         if (typeof found === 'string') expect(['GOETHE_CORRUPT', 'GOETHE_FORMAT']).toContain(found)

@@ -69,13 +69,11 @@ export function sequenceOfTime(
   time: bigint,
   options: RequestOptions,
 ): Promise<number> {
-  return (
-    firstEvent({ topic, since: textOfTime(time), from: inLogOrderAfter('0') }, options)
-      .then((event) => event?.sequence ?? Infinity)
-      .catch(ignoring('GOETHE_INVALID_ARGUMENT'))
-      // A server of the last release refuses that read. Its events have the times of their ids.
-      .then((sequence) => sequence ?? sequenceOfId(topic, time, options))
-  )
+  return firstEvent({ topic, since: textOfTime(time), from: inLogOrderAfter('0') }, options)
+    .then((event) => event?.sequence ?? Infinity)
+    .catch(ignoring('GOETHE_INVALID_ARGUMENT'))
+    // A server of the last release refuses that read. Its events have the times of their ids.
+    .then((sequence) => sequence ?? sequenceOfId(topic, time, options))
 }
 
 /** Such as '3 events of 10, all before #4 of 2026-01-31 12:00:00'. */

@@ -1,7 +1,7 @@
 import { LogEvent } from '@goethe/core'
 import { EventAttributes, withTime } from '@goethe/core/internal'
 import { CloudEvent } from 'cloudevents'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Attributes } from './cloud-event.js'
 import { attributesOfHeaders, headersOfAttributes } from './http-headers.js'
@@ -56,8 +56,8 @@ describe('any event is a valid CloudEvent', () => {
     fc.string({ unit: 'binary' }).map(bytes),
   )
 
-  test('in JSON, and its headers mean the same', () => {
-    fc.assert(
+  test('in JSON, and its headers mean the same', async () => {
+    await fc.assert(
       fc.property(
         payload,
         fc.option(label, { nil: undefined }),

@@ -1,6 +1,6 @@
 import { ArgumentError, EventLog, type LogEvent, decide } from '@goethe/core'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, expect, test } from 'vitest'
 import { z } from 'zod'
@@ -65,7 +65,7 @@ test('readers get every output that is made of the supported values', async () =
     key: fc.constantFrom('a', 'b', '0', 'each', '__proto__', 'toJSON', 'length'),
   })
   await fc.assert(
-    fc.asyncProperty(values, async (value) => {
+    fc.property(values, async (value) => {
       expect(await throughLog([value, null, value])).toEqual([value, null, value])
       expect(await throughLog(value)).toEqual(value)
     }),

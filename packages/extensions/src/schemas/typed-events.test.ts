@@ -106,6 +106,7 @@ describe('match.types', () => {
     const events = await log.read(['courses', 'rooms'], { match: { types: ['Booked'] } }).toArray()
     expect(events.map(({ data }) => data.student)).toEqual(['lotte'])
     const typesOf = <Event extends { type: string }>(_reader: EventReader<Event>) =>
+      // oxlint-disable-next-line vitest/valid-expect -- the callers add the matcher
       expectTypeOf<Event['type']>()
     const both = log.read('*', {
       match: [{ types: ['Booked'], tags: ['a'] }, { types: ['Noted'] }],

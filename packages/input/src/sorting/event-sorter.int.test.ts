@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { EventAttributes } from '@goethe/core/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { EventSorter } from './event-sorter.js'
 
@@ -32,19 +32,15 @@ beforeEach(() => {
 
 test('it gives what a stable sort of an array gives, with any amount of memory', async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(anyEvent),
-      fc.integer({ min: 1, max: 4000 }),
-      async (events, runBytes) => {
-        const placed = events.map((event, index) => ({ event, place: `Line ${index}` }))
-        const sorter = new EventSorter(runBytes)
-        for (const { event, place } of placed) await sorter.add(event, place)
-        const sorted = []
-        for await (const next of sorter.sorted(new AbortController().signal)) sorted.push(next)
-        await sorter.close()
-        expect(sorted).toEqual(placed.sort((a, b) => Number(a.event.time - b.event.time)))
-      },
-    ),
+    fc.property(fc.array(anyEvent), fc.integer({ min: 1, max: 4000 }), async (events, runBytes) => {
+      const placed = events.map((event, index) => ({ event, place: `Line ${index}` }))
+      const sorter = new EventSorter(runBytes)
+      for (const { event, place } of placed) await sorter.add(event, place)
+      const sorted = []
+      for await (const next of sorter.sorted(new AbortController().signal)) sorted.push(next)
+      await sorter.close()
+      expect(sorted).toEqual(placed.sort((a, b) => Number(a.event.time - b.event.time)))
+    }),
   )
 })
 

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withoutFirstLines } from '../lines/outer-lines.js'
 import { tableRowsOf } from './table-rows.js'
@@ -15,7 +15,7 @@ const streamOf = (chunks: string[]) => Readable.from(chunks.map((chunk) => Buffe
 test('a table in any chunks has the rows of the whole text', async () => {
   const anyEnd = fc.constantFrom('\n', '\r')
   await fc.assert(
-    fc.asyncProperty(anyChunks, anyEnd, fc.boolean(), async (chunks, lineEnd, isSpaced) => {
+    fc.property(anyChunks, anyEnd, fc.boolean(), async (chunks, lineEnd, isSpaced) => {
       const expected: unknown[] = []
       const found: unknown[] = []
       try {
@@ -48,7 +48,7 @@ test('a table in any chunks has the rows of the whole text', async () => {
 
 test('the skipped lines do not depend on the chunks', async () => {
   await fc.assert(
-    fc.asyncProperty(anyChunks, fc.integer({ min: 1, max: 3 }), async (some, count) => {
+    fc.property(anyChunks, fc.integer({ min: 1, max: 3 }), async (some, count) => {
       const chunks = [...some, '\n\n\nend']
       let rest = ''
       for await (const chunk of withoutFirstLines(count, streamOf(chunks), 'it'))

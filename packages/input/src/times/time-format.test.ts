@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { FieldTimes, type TimeOptions, dateText } from './field-time.js'
 import { InputError } from '../input-error.js'
@@ -200,14 +200,14 @@ describe('a zone', () => {
 
   test.each(['Europe/Dublin', 'America/St_Johns', 'Pacific/Auckland'])(
     '%s gives the first instant at which its clocks show a time',
-    (timeZone) => {
+    async (timeZone) => {
       const clock = new Intl.DateTimeFormat('sv', {
         timeZone,
         dateStyle: 'short',
         timeStyle: 'medium',
       })
       const times = timesWith({ timeZone })
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer({ min: 1e8, max: 2e9 }), (seconds) => {
           const shown = clock.format(seconds * 1000)
           const foundMs = Date.parse(read(shown, times))

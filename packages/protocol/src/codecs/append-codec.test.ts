@@ -1,5 +1,5 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runCount } from '../../../core/tests-support/seeds.js'
 import { fieldsOf, part, streamedPart } from '../../tests-support/arbitraries.js'
@@ -26,8 +26,8 @@ import { MessageError } from '../fields/message-reader.js'
 const parts = fc.array(streamedPart, { maxLength: 4 })
 
 describe('requests of appends', () => {
-  it('are read by protobuf-es as they were written by hand', () => {
-    fc.assert(
+  it('are read by protobuf-es as they were written by hand', async () => {
+    await fc.assert(
       fc.property(parts, (given) => {
         const message = fromBinary(AppendStreamRequestSchema, encodeAppends(given))
         expect(message).toEqual(
@@ -37,8 +37,8 @@ describe('requests of appends', () => {
     )
   })
 
-  it('are read by hand as protobuf-es wrote them, whatever else is in the message', () => {
-    fc.assert(
+  it('are read by hand as protobuf-es wrote them, whatever else is in the message', async () => {
+    await fc.assert(
       fc.property(parts, unknownFields, (given, unknown) => {
         const bytes = toBinary(
           AppendStreamRequestSchema,
@@ -50,8 +50,8 @@ describe('requests of appends', () => {
     )
   })
 
-  it('are alike one by one', () => {
-    fc.assert(
+  it('are alike one by one', async () => {
+    await fc.assert(
       fc.property(part, unknownFields, (given, unknown) => {
         const bytes = encodeAppend(given)
         expect(fromBinary(AppendRequestSchema, bytes)).toEqual(messageOf(given))
@@ -60,8 +60,8 @@ describe('requests of appends', () => {
     )
   })
 
-  it('have the size that was computed before', () => {
-    fc.assert(
+  it('have the size that was computed before', async () => {
+    await fc.assert(
       fc.property(parts, (given) => {
         const size = given.reduce((sum, one) => sum + appendRequestSize(one), 0)
         expect(encodeAppends(given)).toHaveLength(size)
@@ -98,8 +98,8 @@ describe('requests of appends', () => {
     expect(decodeAppends(framed(one([])))[0]?.also).toHaveLength(1)
   })
 
-  it('are refused or read, wherever they are cut off', () => {
-    fc.assert(
+  it('are refused or read, wherever they are cut off', async () => {
+    await fc.assert(
       fc.property(parts, (given) => {
         const bytes = encodeAppends(given)
         for (const length of cutsOf(bytes)) {
@@ -110,8 +110,8 @@ describe('requests of appends', () => {
     )
   })
 
-  it('are refused or read, whatever their bytes are', () => {
-    fc.assert(
+  it('are refused or read, whatever their bytes are', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         expectDecision(decodeAppends, bytes)
         expectDecision(decodeAppend, bytes)

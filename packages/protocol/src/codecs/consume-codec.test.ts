@@ -1,5 +1,5 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runCount } from '../../../core/tests-support/seeds.js'
 import { command, factsOf, fieldsOf, report } from '../../tests-support/arbitraries.js'
@@ -22,8 +22,8 @@ import {
 } from '../gen/goethe/v1/consume_pb.js'
 
 describe('requests of Consume', () => {
-  it('are read by protobuf-es as they were written by hand', () => {
-    fc.assert(
+  it('are read by protobuf-es as they were written by hand', async () => {
+    await fc.assert(
       fc.property(command, (given) => {
         const message = fromBinary(ConsumeRequestSchema, encodeConsumeCommand(given))
         expect(message).toEqual(requestOf(given))
@@ -31,8 +31,8 @@ describe('requests of Consume', () => {
     )
   })
 
-  it('are read by hand as protobuf-es wrote them, whatever else is in the message', () => {
-    fc.assert(
+  it('are read by hand as protobuf-es wrote them, whatever else is in the message', async () => {
+    await fc.assert(
       fc.property(command, unknownFields, (given, unknown) => {
         const bytes = toBinary(ConsumeRequestSchema, requestOf(given))
         expect(decodeConsumeCommand(bytes)).toEqual(given)
@@ -55,8 +55,8 @@ describe('requests of Consume', () => {
     expect(decodeConsumeCommand(Uint8Array.from(bytes)).acks).toEqual([5])
   })
 
-  it('are refused or read, wherever they are cut off', () => {
-    fc.assert(
+  it('are refused or read, wherever they are cut off', async () => {
+    await fc.assert(
       fc.property(command, (given) => {
         const bytes = encodeConsumeCommand(given)
         for (const length of cutsOf(bytes)) {
@@ -67,8 +67,8 @@ describe('requests of Consume', () => {
     )
   })
 
-  it('are refused or read, whatever their bytes are', () => {
-    fc.assert(
+  it('are refused or read, whatever their bytes are', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         expectDecision(decodeConsumeCommand, bytes)
       }),
@@ -78,8 +78,8 @@ describe('requests of Consume', () => {
 })
 
 describe('answers of Consume', () => {
-  it('are read by protobuf-es as they were written by hand', () => {
-    fc.assert(
+  it('are read by protobuf-es as they were written by hand', async () => {
+    await fc.assert(
       fc.property(report, (given) => {
         const message = fromBinary(ConsumeResponseSchema, encodeConsumeReport(given))
         expect(message).toEqual(responseOf(given))
@@ -87,8 +87,8 @@ describe('answers of Consume', () => {
     )
   })
 
-  it('are read by hand as protobuf-es wrote them, whatever else is in the message', () => {
-    fc.assert(
+  it('are read by hand as protobuf-es wrote them, whatever else is in the message', async () => {
+    await fc.assert(
       fc.property(report, unknownFields, (given, unknown) => {
         const bytes = toBinary(ConsumeResponseSchema, responseOf(given))
         expect(comparable(decodeConsumeReport(bytes))).toEqual(comparable(given))
@@ -97,8 +97,8 @@ describe('answers of Consume', () => {
     )
   })
 
-  it('are refused or read, wherever they are cut off', () => {
-    fc.assert(
+  it('are refused or read, wherever they are cut off', async () => {
+    await fc.assert(
       fc.property(report, (given) => {
         const bytes = encodeConsumeReport(given)
         for (const length of cutsOf(bytes)) {
@@ -109,8 +109,8 @@ describe('answers of Consume', () => {
     )
   })
 
-  it('are refused or read, whatever their bytes are', () => {
-    fc.assert(
+  it('are refused or read, whatever their bytes are', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         expectDecision((given) => comparable(decodeConsumeReport(given)), bytes)
       }),

@@ -1,5 +1,5 @@
 import { create, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeEvent } from './event-codec.js'
 import { EventSchema } from '../gen/goethe/v1/read_pb.js'
@@ -22,8 +22,8 @@ const events = fc.record({
   time: fc.option(fc.bigInt(0n, 2n ** 64n - 1n), { nil: undefined }),
 })
 
-it('writes the bytes that protobuf-es writes', () => {
-  fc.assert(
+it('writes the bytes that protobuf-es writes', async () => {
+  await fc.assert(
     fc.property(events, (fields) => {
       const event = create(EventSchema, fields)
       expect(encodeEvent(event)).toEqual(toBinary(EventSchema, event))

@@ -1,6 +1,6 @@
 import { GoetheError, type Receipt } from '@goethe/core'
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runCount } from '../../../core/tests-support/seeds.js'
 import { error, factsOf, receipt, streamedReceipt } from '../../tests-support/arbitraries.js'
@@ -28,8 +28,8 @@ import {
 const outcomes = fc.array(fc.oneof(streamedReceipt, error), { maxLength: 5 })
 
 describe('answers to appends', () => {
-  it('are read by protobuf-es as they were written by hand', () => {
-    fc.assert(
+  it('are read by protobuf-es as they were written by hand', async () => {
+    await fc.assert(
       fc.property(outcomes, (given) => {
         const message = fromBinary(AppendStreamResponseSchema, encodeOutcomes(given))
         expect(message.results).toEqual(given.map(messageOf))
@@ -37,8 +37,8 @@ describe('answers to appends', () => {
     )
   })
 
-  it('are read by hand as protobuf-es wrote them, whatever else is in the message', () => {
-    fc.assert(
+  it('are read by hand as protobuf-es wrote them, whatever else is in the message', async () => {
+    await fc.assert(
       fc.property(outcomes, unknownFields, (given, unknown) => {
         const bytes = toBinary(
           AppendStreamResponseSchema,
@@ -64,8 +64,8 @@ describe('answers to appends', () => {
     ])
   })
 
-  it('are alike one by one', () => {
-    fc.assert(
+  it('are alike one by one', async () => {
+    await fc.assert(
       fc.property(receipt, unknownFields, (given, unknown) => {
         const bytes = encodeReceipt(given)
         const message = create(AppendResponseSchema, { receipt: receiptToMessage(given) })
@@ -82,8 +82,8 @@ describe('answers to appends', () => {
     expect(() => decodeReceipt(Uint8Array.from([0x12, 0x00]))).toThrow(MessageError)
   })
 
-  it('are refused or read, wherever they are cut off', () => {
-    fc.assert(
+  it('are refused or read, wherever they are cut off', async () => {
+    await fc.assert(
       fc.property(outcomes, (given) => {
         const bytes = encodeOutcomes(given)
         for (const length of cutsOf(bytes)) {
@@ -94,8 +94,8 @@ describe('answers to appends', () => {
     )
   })
 
-  it('are refused or read, whatever their bytes are', () => {
-    fc.assert(
+  it('are refused or read, whatever their bytes are', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         expectDecision(decodeOutcomes, bytes)
         expectDecision(decodeReceipt, bytes)

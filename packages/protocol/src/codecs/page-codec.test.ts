@@ -1,6 +1,6 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import { LogEvent } from '@goethe/core'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { id, number as sequence, payload, readMessage } from '../../tests-support/arbitraries.js'
 import { among, unknownFields } from '../../tests-support/unknown-fields.js'
@@ -20,8 +20,8 @@ function comparable(pages: ReturnType<typeof decodePages>) {
   return pages.map(({ number, read, more }) => ({ number, read: encodeRead(read), more }))
 }
 
-it('pages are read as they were written, whatever else is in the message', () => {
-  fc.assert(
+it('pages are read as they were written, whatever else is in the message', async () => {
+  await fc.assert(
     fc.property(fc.array(page, { maxLength: 4 }), unknownFields, (pages, unknown) => {
       const bytes = encodePages(pages)
       expect(comparable(decodePages(bytes))).toEqual(comparable(pages))
@@ -30,8 +30,8 @@ it('pages are read as they were written, whatever else is in the message', () =>
   )
 })
 
-it('protobuf-es finds the same fields', () => {
-  fc.assert(
+it('protobuf-es finds the same fields', async () => {
+  await fc.assert(
     fc.property(page, (given) => {
       const { pages } = fromBinary(ReadPagesResponseSchema, encodePages([given]))
       const { number, more, read } = pages[0]!
@@ -41,11 +41,11 @@ it('protobuf-es finds the same fields', () => {
   )
 })
 
-it('loaded events keep their ids and sequences, also for protobuf-es', () => {
+it('loaded events keep their ids and sequences, also for protobuf-es', async () => {
   const event = fc
     .tuple(id, sequence, payload)
     .map(([own, at, bytes]) => new LogEvent(own, at, 'orders', bytes))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event, { minLength: 1 }), (loaded) => {
       const bytes = encodePages([
         { number: 1, read: { ranges: [], beganAfter: undefined }, more: false, loaded },
@@ -61,7 +61,7 @@ it('loaded events keep their ids and sequences, also for protobuf-es', () => {
   )
 })
 
-it('the outcomes of short calls have the bytes of protobuf-es, also an empty response', () => {
+it('the outcomes of short calls have the bytes of protobuf-es, also an empty response', async () => {
   const outcomes = fc.oneof(
     fc.constant({ response: new Uint8Array() }),
     fc.uint8Array({ maxLength: 300, size: 'max' }).map((response) => ({ response })),
@@ -69,7 +69,7 @@ it('the outcomes of short calls have the bytes of protobuf-es, also an empty res
       .record({ code: fc.string(), message: fc.string({ unit: 'grapheme' }), lastId: id })
       .map((fields) => ({ error: create(ErrorSchema, fields) })),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.maxSafeNat(), outcomes, (number, outcome) => {
       const given = { number, read: { ranges: [], beganAfter: undefined }, more: false, ...outcome }
       const pages = [{ number: BigInt(number), ...outcome }]

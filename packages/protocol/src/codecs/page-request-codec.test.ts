@@ -1,5 +1,5 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { among, unknownFields } from '../../tests-support/unknown-fields.js'
 import {
@@ -88,8 +88,8 @@ const mixed = fc
   )
   .map((pages) => create(ReadPagesRequestSchema, { pages }))
 
-it('writes and reads what protobuf-es does', () => {
-  fc.assert(
+it('writes and reads what protobuf-es does', async () => {
+  await fc.assert(
     fc.property(fc.oneof(topicReads, anyReads, calls, mixed), unknownFields, (request, unknown) => {
       const bytes = toBinary(ReadPagesRequestSchema, request)
       expect(encodePageRequests(request)).toEqual(bytes)
@@ -100,9 +100,9 @@ it('writes and reads what protobuf-es does', () => {
   )
 })
 
-it('needs no generated codec for loads and pages of one topic, or for short calls', () => {
+it('needs no generated codec for loads and pages of one topic, or for short calls', async () => {
   vi.clearAllMocks()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(topicReads, calls), (request) => {
       expect(decodePageRequests(encodePageRequests(request))).toEqual(request)
     }),

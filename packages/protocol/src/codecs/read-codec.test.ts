@@ -1,6 +1,6 @@
 import { Block, BlockError, BlockRange } from '@goethe/core/internal'
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runCount } from '../../../core/tests-support/seeds.js'
 import { block, describedBlock, readMessage } from '../../tests-support/arbitraries.js'
@@ -14,16 +14,16 @@ import {
 import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
 
 describe('answers of Read', () => {
-  it('are read by protobuf-es as they were written by hand', () => {
-    fc.assert(
+  it('are read by protobuf-es as they were written by hand', async () => {
+    await fc.assert(
       fc.property(readMessage, (given) => {
         expect(fromBinary(ReadResponseSchema, encodeRead(given))).toEqual(messageOf(given))
       }),
     )
   })
 
-  it('are read by hand as protobuf-es wrote them, whatever else is in the message', () => {
-    fc.assert(
+  it('are read by hand as protobuf-es wrote them, whatever else is in the message', async () => {
+    await fc.assert(
       fc.property(readMessage, unknownFields, (given, unknown) => {
         const bytes = toBinary(ReadResponseSchema, messageOf(given))
         expect(comparable(decodeRead(bytes))).toEqual(comparable(given))
@@ -32,8 +32,8 @@ describe('answers of Read', () => {
     )
   })
 
-  it('carry blocks untouched', () => {
-    fc.assert(
+  it('carry blocks untouched', async () => {
+    await fc.assert(
       fc.property(describedBlock, (given) => {
         const bytes = encodeRead({
           ranges: [new BlockRange(given, 0, given.count)],
@@ -44,8 +44,8 @@ describe('answers of Read', () => {
     )
   })
 
-  it('have the types, tags and metadata of the events where protobuf-es finds them', () => {
-    fc.assert(
+  it('have the types, tags and metadata of the events where protobuf-es finds them', async () => {
+    await fc.assert(
       fc.property(describedBlock, (given) => {
         const { attributes, payloads } = fromBinary(EventBlockSchema, given.bytes)
         const events = given.events()
@@ -65,8 +65,8 @@ describe('answers of Read', () => {
     )
   })
 
-  it('are refused where a bit of a block has changed', () => {
-    fc.assert(
+  it('are refused where a bit of a block has changed', async () => {
+    await fc.assert(
       fc.property(block, fc.nat(), fc.nat(7), (given, place, bit) => {
         const bytes = Uint8Array.from(given.bytes)
         bytes[place % bytes.length]! ^= 1 << bit
@@ -79,8 +79,8 @@ describe('answers of Read', () => {
     )
   })
 
-  it('are refused where a range lies outside of its block, or has none', () => {
-    fc.assert(
+  it('are refused where a range lies outside of its block, or has none', async () => {
+    await fc.assert(
       fc.property(block, (given) => {
         const { count } = given
         for (const [from, to] of [
@@ -97,8 +97,8 @@ describe('answers of Read', () => {
     expect(() => decodeRead(Uint8Array.from([0x0a, 0x00]))).toThrow(BlockError)
   })
 
-  it('are refused or read, wherever they are cut off', () => {
-    fc.assert(
+  it('are refused or read, wherever they are cut off', async () => {
+    await fc.assert(
       fc.property(readMessage, (given) => {
         const bytes = encodeRead(given)
         for (const length of cutsOf(bytes)) {
@@ -109,8 +109,8 @@ describe('answers of Read', () => {
     )
   })
 
-  it('are refused or read, whatever their bytes are', () => {
-    fc.assert(
+  it('are refused or read, whatever their bytes are', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         expectDecision((given) => comparable(decodeRead(given)), bytes)
       }),

@@ -1,5 +1,5 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SeekRequestSchema, SeekResponseSchema } from '../gen/goethe/v1/read_pb.js'
 import { eventLogMethods } from '../services/service.js'
@@ -41,8 +41,8 @@ const events = fc.record({
   time: fc.option(uint64, { nil: undefined }),
 })
 
-it('writes and reads requests as protobuf-es does', () => {
-  fc.assert(
+it('writes and reads requests as protobuf-es does', async () => {
+  await fc.assert(
     fc.property(requests, (fields) => {
       const message = create(SeekRequestSchema, fields as never)
       const bytes = toBinary(SeekRequestSchema, message)
@@ -52,8 +52,8 @@ it('writes and reads requests as protobuf-es does', () => {
   )
 })
 
-it('writes and reads responses as protobuf-es does', () => {
-  fc.assert(
+it('writes and reads responses as protobuf-es does', async () => {
+  await fc.assert(
     fc.property(fc.option(events, { nil: undefined }), (event) => {
       const message = create(SeekResponseSchema, { event } as never)
       const bytes = toBinary(SeekResponseSchema, message)

@@ -1,5 +1,5 @@
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import {
   type ClusterMember,
@@ -51,8 +51,8 @@ const cluster: fc.Arbitrary<ClusterStatus> = fc.record({
   members: fc.array(member, { maxLength: 5 }),
 })
 
-it('what is known of a cluster arrives as it was sent', () => {
-  fc.assert(
+it('what is known of a cluster arrives as it was sent', async () => {
+  await fc.assert(
     fc.property(cluster, (given) => {
       const bytes = toBinary(DescribeClusterResponseSchema, clusterToMessage(given))
       expect(clusterFromMessage(fromBinary(DescribeClusterResponseSchema, bytes))).toEqual(given)

@@ -14,7 +14,7 @@ import {
   fromBinary,
   toBinary,
 } from '@bufbuild/protobuf'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { id, number, payload, receipt, text } from '../../tests-support/arbitraries.js'
 import { consistencyFromMessage, consistencyToMessage } from './consistency.js'
@@ -92,8 +92,11 @@ function sent<Value, Desc extends DescMessage, Read>(
   return (value) => fromMessage(fromBinary(desc, toBinary(desc, toMessage(value))))
 }
 
-function assertSame<Value>(values: fc.Arbitrary<Value>, send: (value: Value) => unknown): void {
-  fc.assert(
+async function assertSame<Value>(
+  values: fc.Arbitrary<Value>,
+  send: (value: Value) => unknown,
+): Promise<void> {
+  await fc.assert(
     fc.property(values, (value) => {
       expect(send(value)).toEqual(value)
     }),
@@ -101,7 +104,7 @@ function assertSame<Value>(values: fc.Arbitrary<Value>, send: (value: Value) => 
 }
 
 describe('values arrive as they were sent:', () => {
-  it('positions', () => {
+  it('positions', async () => {
     const position: fc.Arbitrary<Position> = fc.oneof(
       fc.constantFrom('start' as const, 'end' as const),
       id,
@@ -109,37 +112,37 @@ describe('values arrive as they were sent:', () => {
       id.map((after) => ({ after })),
       text.map((cursor) => ({ cursor })),
     )
-    assertSame(position, sent(PositionSchema, positionToMessage, positionFromMessage))
+    await assertSame(position, sent(PositionSchema, positionToMessage, positionFromMessage))
   })
 
-  it('selectors', () => {
+  it('selectors', async () => {
     const selector = fc.oneof(
       fc.constant('*'),
       text,
       text.filter((prefix) => prefix !== '').map((prefix) => ({ prefix })),
     )
-    assertSame(selector, sent(SelectorSchema, selectorToMessage, selectorFromMessage))
+    await assertSame(selector, sent(SelectorSchema, selectorToMessage, selectorFromMessage))
   })
 
-  it('receipts', () => {
-    assertSame(receipt, sent(ReceiptSchema, receiptToMessage, receiptFromMessage))
+  it('receipts', async () => {
+    await assertSame(receipt, sent(ReceiptSchema, receiptToMessage, receiptFromMessage))
   })
 
-  it('events', () => {
+  it('events', async () => {
     const event = fc
       .record({ id, sequence: number, topic: text, payload })
       .map((fields) => new LogEvent(fields.id, fields.sequence, fields.topic, fields.payload))
-    assertSame(event, sent(EventSchema, eventToMessage, eventFromMessage))
+    await assertSame(event, sent(EventSchema, eventToMessage, eventFromMessage))
   })
 
-  it('positions of cursors', () => {
-    assertSame(
+  it('positions of cursors', async () => {
+    await assertSame(
       cursorPosition,
       sent(CursorPositionSchema, cursorPositionToMessage, cursorPositionFromMessage),
     )
   })
 
-  it('cursors', () => {
+  it('cursors', async () => {
     const cursor: fc.Arbitrary<CursorDescription> = fc
       .tuple(
         cursorPosition,
@@ -153,11 +156,11 @@ describe('values arrive as they were sent:', () => {
         }),
       )
       .map(([position, rest]) => ({ ...position, ...rest }))
-    assertSame(cursor, sent(CursorDescriptionSchema, cursorToMessage, cursorFromMessage))
+    await assertSame(cursor, sent(CursorDescriptionSchema, cursorToMessage, cursorFromMessage))
   })
 
-  it('retentions', () => {
-    assertSame(
+  it('retentions', async () => {
+    await assertSame(
       retention,
       sent(RetentionSchema, (value) => retentionToMessage(value)!, retentionFromMessage),
     )
@@ -165,7 +168,7 @@ describe('values arrive as they were sent:', () => {
     expect(retentionFromMessage(undefined)).toBeNull()
   })
 
-  it('topics', () => {
+  it('topics', async () => {
     const topic: fc.Arbitrary<TopicDescription> = fc.record({
       topic: text,
       createdAt: date,
@@ -175,15 +178,15 @@ describe('values arrive as they were sent:', () => {
       bytes: number,
       retention: fc.option(retention),
     })
-    assertSame(topic, sent(DescribeTopicResponseSchema, topicToMessage, topicFromMessage))
+    await assertSame(topic, sent(DescribeTopicResponseSchema, topicToMessage, topicFromMessage))
   })
 
-  it('buckets of histograms', () => {
+  it('buckets of histograms', async () => {
     const bucket = fc.record({ start: date, count: number, bytes: number })
-    assertSame(bucket, sent(HistogramBucketSchema, bucketToMessage, bucketFromMessage))
+    await assertSame(bucket, sent(HistogramBucketSchema, bucketToMessage, bucketFromMessage))
   })
 
-  it('results of trims', () => {
+  it('results of trims', async () => {
     const result = fc.record({
       count: number,
       throughSequence: number,
@@ -192,10 +195,10 @@ describe('values arrive as they were sent:', () => {
         { nil: undefined },
       ),
     })
-    assertSame(result, sent(TrimTopicResponseSchema, trimToMessage, trimFromMessage))
+    await assertSame(result, sent(TrimTopicResponseSchema, trimToMessage, trimFromMessage))
   })
 
-  it('steps of verify', () => {
+  it('steps of verify', async () => {
     const step: fc.Arbitrary<VerifyStep> = fc.oneof(
       fc.record({
         type: fc.constant('progress' as const),
@@ -210,18 +213,18 @@ describe('values arrive as they were sent:', () => {
         message: text,
       }),
     )
-    assertSame(step, sent(VerifyResponseSchema, verifyToMessage, verifyFromMessage))
+    await assertSame(step, sent(VerifyResponseSchema, verifyToMessage, verifyFromMessage))
   })
 
-  it('progress of transfers', () => {
+  it('progress of transfers', async () => {
     const progress = fc.record({ events: number, bytes: number, lastId: id })
-    assertSame(progress, sent(TransferProgressSchema, progressToMessage, progressFromMessage))
+    await assertSame(progress, sent(TransferProgressSchema, progressToMessage, progressFromMessage))
   })
 })
 
 describe('times', () => {
-  it('become ids that there can be', () => {
-    fc.assert(
+  it('become ids that there can be', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.date({ noInvalidDate: true }), fc.bigInt()), (time) => {
         const at = idOf(time)
         expect(at >= 0n && at < 2n ** 64n - 1n).toBe(true)
@@ -240,7 +243,7 @@ describe('how new a read has to be', () => {
     ['Seek', SeekRequestSchema],
     ['DescribeTopic', DescribeTopicRequestSchema],
     ['GetCursor', GetCursorRequestSchema],
-  ] as const)('goes over the wire with %s', (_, schema) => {
+  ] as const)('goes over the wire with %s', async (_, schema) => {
     const consistencies = fc.constantFrom('local' as const, 'linearizable' as const)
     const over = sent(
       schema as typeof ReadRequestSchema,
@@ -248,7 +251,7 @@ describe('how new a read has to be', () => {
         create(schema as typeof ReadRequestSchema, { consistency: consistencyToMessage(asked) }),
       ({ consistency }) => consistencyFromMessage(consistency),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(consistencies, (asked) => {
         expect(over(asked)).toBe(asked)
       }),
@@ -274,14 +277,14 @@ describe('what a message leaves open', () => {
     }
   })
 
-  it('is a local consistency, and none where it is not known', () => {
+  it('is a local consistency, and none where it is not known', async () => {
     expect(consistencyFromMessage(Consistency.UNSPECIFIED)).toBe('local')
     expect(consistencyToMessage(undefined)).toBe(Consistency.LOCAL)
     for (const consistency of ['local', 'linearizable'] as const) {
       expect(consistencyFromMessage(consistencyToMessage(consistency))).toBe(consistency)
     }
     // An unknown value may demand a stronger guarantee, so it must be rejected.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 3, max: 2 ** 31 - 1 }), (unknown) => {
         expect(() => consistencyFromMessage(unknown as Consistency)).toThrow(
           expect.objectContaining({ code: 'GOETHE_INVALID_ARGUMENT' }),

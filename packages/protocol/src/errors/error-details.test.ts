@@ -2,7 +2,7 @@ import { ArgumentError, GoetheError } from '@goethe/core'
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import { AnySchema, anyPack } from '@bufbuild/protobuf/wkt'
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runCount } from '../../../core/tests-support/seeds.js'
 import { error, factsOf, text } from '../../tests-support/arbitraries.js'
@@ -18,8 +18,8 @@ import { codeOfStatus, grpcStatus, grpcStatusOf } from './error-status.js'
 import { ErrorSchema } from '../gen/goethe/v1/error_pb.js'
 
 describe('errors on the wire', () => {
-  it('arrive with their code, message and facts, in a message and in the trailer', () => {
-    fc.assert(
+  it('arrive with their code, message and facts, in a message and in the trailer', async () => {
+    await fc.assert(
       fc.property(error, (given) => {
         const bytes = toBinary(ErrorSchema, errorToMessage(given))
         expect(factsOf(errorFromMessage(fromBinary(ErrorSchema, bytes)))).toEqual(factsOf(given))
@@ -34,8 +34,8 @@ describe('errors on the wire', () => {
     expect(errorFromMessage(errorToMessage(given)).details.retryDelayMs).toBe(1)
   })
 
-  it('of a code that is not known are internal, and name it', () => {
-    fc.assert(
+  it('of a code that is not known are internal, and name it', async () => {
+    await fc.assert(
       fc.property(text, text, (code, message) => {
         fc.pre(!code.startsWith('GOETHE_'))
         const given = create(ErrorSchema, { code, message, topic: 'orders' })
@@ -83,8 +83,8 @@ describe('the error of a call that failed', () => {
     }
   })
 
-  it('follows from its status or a part of the trailer where that is cut off', () => {
-    fc.assert(
+  it('follows from its status or a part of the trailer where that is cut off', async () => {
+    await fc.assert(
       fc.property(error, (given) => {
         const trailer = encodeErrorDetails(given)
         for (let length = 0; length < trailer.length; length++) {
@@ -97,8 +97,8 @@ describe('the error of a call that failed', () => {
     )
   })
 
-  it('follows from its status where the trailer is anything else', () => {
-    fc.assert(
+  it('follows from its status where the trailer is anything else', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         expect(decodeError(grpcStatus.unavailable, 'gone', bytes).code).toBe('GOETHE_UNAVAILABLE')
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { number } from '../../tests-support/arbitraries.js'
 import { MessageError, MessageReader } from './message-reader.js'
@@ -7,8 +7,8 @@ import { MessageWriter, varintSize } from './message-writer.js'
 const readerOf = (...bytes: number[]): MessageReader => new MessageReader(Uint8Array.from(bytes))
 
 describe('a reader of messages', () => {
-  it('reads the numbers that were written', () => {
-    fc.assert(
+  it('reads the numbers that were written', async () => {
+    await fc.assert(
       fc.property(number, (value) => {
         const { bytes } = new MessageWriter(varintSize(value)).varint(value)
         expect(new MessageReader(bytes).varint()).toBe(value)

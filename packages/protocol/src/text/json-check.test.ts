@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { countJsonValues } from './json-check.js'
 
@@ -12,7 +12,7 @@ function accepts(read: (text: string) => unknown, text: string): boolean {
   }
 }
 
-it('accepts the same texts as JSON.parse', () => {
+it('accepts the same texts as JSON.parse', async () => {
   const piece = fc.constantFrom(
     '',
     '\\u12',
@@ -30,7 +30,7 @@ it('accepts the same texts as JSON.parse', () => {
       expect(accepts(countJsonValues, text)).toBe(accepts(JSON.parse, text))
     },
   )
-  fc.assert(property, { seed: 1, numRuns: 3000 })
+  await fc.assert(property, { seed: 1, numRuns: 3000 })
 })
 
 it('counts values at any depth', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { isJson } from './json-check.js'
 import {
@@ -56,8 +56,8 @@ describe('JSON as it was written', () => {
     expect(compactJson(long)).toBe(long)
   })
 
-  test('each value is what JSON.parse makes of its text', () => {
-    fc.assert(
+  test('each value is what JSON.parse makes of its text', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom(undefined, 1, '\t'), (value, space) => {
         const text = JSON.stringify(value, null, space)
         expect(compactJson(text)).toBe(JSON.stringify(value))

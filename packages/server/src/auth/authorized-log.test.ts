@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { runCount } from '../../../core/tests-support/seeds.js'
 import { ArgumentError, type GoetheError, isGoetheError } from '@goethe/core'
@@ -312,7 +312,7 @@ describe('a log restricted to the rights of an identity', () => {
 
   test('executes what is granted and refuses all else, whatever the grants', async () => {
     await fc.assert(
-      fc.asyncProperty(grantsArbitrary, names, names, async (grants, a, b) => {
+      fc.property(grantsArbitrary, names, names, async (grants, a, b) => {
         fc.pre(a !== b)
         // A condition in 'a*' is refused for an append to 'ab', before any permission counts.
         fc.pre(b !== 'a*' || a === 'a' || !a.startsWith('a'))

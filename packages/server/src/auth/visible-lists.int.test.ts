@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type CursorDescription, type EventLog, isGoetheError } from '@goethe/core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type TempFolder, tempFolder } from '../../tests-support/temp-folder.js'
@@ -55,7 +55,7 @@ function sees(grants: readonly Grant[], topic: string, some: readonly Right[]): 
 describe('lists of an identity', () => {
   test('contain the topics that it may see, in order, page by page', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         grantsArbitrary,
         fc.constantFrom(undefined, 'a', 'a-', 'b', 'z'),
         fc.constantFrom(undefined, ...topics, 'a.', '0', 'zz'),
@@ -81,7 +81,7 @@ describe('lists of an identity', () => {
     const all = await log.cursors()
     const places = all.map(({ topic, consumer }) => ({ topic, consumer }))
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         grantsArbitrary,
         fc.constantFrom(undefined, ...places, { topic: 'a.', consumer: 'q' }),
         fc.constantFrom(undefined, 'a', 'a-'),

@@ -8,7 +8,7 @@ import {
   encodeEvents,
   payloadBytesInBlock,
 } from '@goethe/core/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sentRanges } from './sent-ranges.js'
 
@@ -46,8 +46,8 @@ describe('the ranges that a client gets', () => {
       }),
     )
 
-  it('have the events that matched, in the order of the read', () => {
-    fc.assert(
+  it('have the events that matched, in the order of the read', async () => {
+    await fc.assert(
       fc.property(given, ({ block, picked, reverse }) => {
         const range = new BlockRange(block, 0, block.count, picked)
         const expected = reverse ? [...range.events()].reverse() : range.events()
@@ -58,8 +58,8 @@ describe('the ranges that a client gets', () => {
     )
   })
 
-  it('have no attributes for a client that does not know them', () => {
-    fc.assert(
+  it('have no attributes for a client that does not know them', async () => {
+    await fc.assert(
       fc.property(given, ({ block, picked, reverse }) => {
         const range = new BlockRange(block, 0, block.count, picked)
         const sent = sentRanges(range, { attributes: false, mergedBlocks: false, reverse })
@@ -82,7 +82,7 @@ describe('the ranges that a client gets', () => {
     ).toBe(plain.block)
   })
 
-  it('have nothing of the events outside the range, whatever the client knows', () => {
+  it('have nothing of the events outside the range, whatever the client knows', async () => {
     const flag = fc.boolean()
     const receivers = fc.record({
       attributes: flag,
@@ -91,7 +91,7 @@ describe('the ranges that a client gets', () => {
       reverse: flag,
     })
     const events = blockOf(['Trimmed', 'Placed', 'Paid', 'Unasked']).events()
-    fc.assert(
+    await fc.assert(
       fc.property(receivers, flag, (receiver, isMerged) => {
         const block = new Block('orders', encodeEvents(events, { isMerged }))
         const sent = sentRanges(new BlockRange(block, 1, 3), receiver)

@@ -60,6 +60,7 @@ export interface ReopenableLog extends Pick<ServedLog, OperationName> {}
 /**
  * Passes every call to the current log, and refuses writes at once if that log cannot execute them.
  */
+// oxlint-disable-next-line typescript/no-unsafe-declaration-merging -- the static block defines the merged methods
 export class ReopenableLog implements ServedLog {
   readonly #options: ReopenableLogOptions
 

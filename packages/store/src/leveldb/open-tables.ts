@@ -6,6 +6,8 @@
 import type { ClassicLevel } from 'classic-level'
 import { type LevelFiles, listLevelFiles } from './check-files.js'
 
+type Tables = Pick<ClassicLevel<Uint8Array, Uint8Array>, 'location' | 'getMany' | 'getProperty'>
+
 /** LevelDB keeps 990 tables open, in 16 separate caches. With half as many, none of these is full. */
 const tablesMax = 500
 const levels = 7
@@ -14,10 +16,10 @@ const levels = 7
 const absent = Buffer.from('\0absent\0')
 
 export class OpenTables {
-  readonly #level: ClassicLevel<Uint8Array, Uint8Array>
+  readonly #level: Tables
   #areAll = false
 
-  constructor(level: ClassicLevel<Uint8Array, Uint8Array>) {
+  constructor(level: Tables) {
     this.#level = level
   }
 

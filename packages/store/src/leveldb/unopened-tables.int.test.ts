@@ -1,7 +1,7 @@
 /** A table without its name stands for one that a process with too many files cannot open. */
 import { renameSync } from 'node:fs'
 import { ClassicLevel } from 'classic-level'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
 import { Random } from '../../../core/tests-support/random.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
@@ -82,7 +82,7 @@ it('a large store reads each range as a small one does', async () => {
   const key = fc
     .array(fc.constantFrom(0, 1, 2, 255), { maxLength: 3 })
     .map((bytes) => Buffer.from(bytes))
-  for (const one of fc.sample(key, { numRuns: 60, seed: 1 })) await level.put(one, 'Faust')
+  for (const one of await fc.sample(key, { numRuns: 60, seed: 1 })) await level.put(one, 'Faust')
   const ranges = fc.record(
     {
       gt: key,
@@ -97,7 +97,7 @@ it('a large store reads each range as a small one does', async () => {
   )
   const areAll = vi.spyOn(OpenTables.prototype, 'areAll')
   await fc.assert(
-    fc.asyncProperty(ranges, fc.integer({ min: 1, max: 5 }), async (range, size) => {
+    fc.property(ranges, fc.integer({ min: 1, max: 5 }), async (range, size) => {
       const read = async (isSmall: boolean) => {
         areAll.mockReturnValue(isSmall)
         const iterator = level.iterator({ ...range })

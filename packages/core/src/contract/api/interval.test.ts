@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { ArgumentError } from '../errors.js'
@@ -8,8 +8,8 @@ import { type Interval, intervalMs } from './interval.js'
 const units = { m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 }
 
 describe('an interval', () => {
-  it('is a whole number of minutes, hours, days or weeks, up to a year', () => {
-    fc.assert(
+  it('is a whole number of minutes, hours, days or weeks, up to a year', async () => {
+    await fc.assert(
       fc.property(fc.nat(600_000), fc.constantFrom('m', 'h', 'd', 'w'), (count, unit) => {
         const ms = count * units[unit]
         const interval: Interval = `${count}${unit}`
@@ -41,9 +41,9 @@ describe('an interval', () => {
     }
   })
 
-  it('starts at the last multiple of its width', () => {
+  it('starts at the last multiple of its width', async () => {
     const id = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n })
-    fc.assert(
+    await fc.assert(
       fc.property(id, fc.bigInt({ min: 1n, max: 2n ** 50n }), (at, width) => {
         const start = intervalStart(at, width)
         expect(start % width).toBe(0n)

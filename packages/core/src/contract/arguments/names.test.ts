@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { ArgumentError } from '../errors.js'
@@ -26,7 +26,7 @@ function accepts(text: string): boolean {
 }
 
 describe('a name', () => {
-  it('is 1 to 255 bytes of UTF-8 without colons and control characters', () => {
+  it('is 1 to 255 bytes of UTF-8 without colons and control characters', async () => {
     const unit = fc.oneof(
       fc.constantFrom(
         ':',
@@ -42,7 +42,7 @@ describe('a name', () => {
       fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }),
     )
     const long = fc.nat(300).map((length) => 'é'.repeat(length / 2) + 'a'.repeat(length % 7))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.string({ unit, maxLength: 5 }), long), (text) => {
         expect(accepts(text)).toBe(isName(text))
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import {
@@ -66,8 +66,8 @@ describe('a position', () => {
     })
   })
 
-  it('of a number is that sequence, or its readings are named', () => {
-    fc.assert(
+  it('of a number is that sequence, or its readings are named', async () => {
+    await fc.assert(
       fc.property(fc.nat(2_000_000_000), (sequence) => {
         const position = positionOfText(String(sequence), now)
         if ('value' in position) expect(position.value).toBe(sequence)
@@ -78,8 +78,8 @@ describe('a position', () => {
     )
   })
 
-  it('of an id is that id', () => {
-    fc.assert(
+  it('of an id is that id', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 10n ** 16n, max: beyondAllIds - 1n }), (id) => {
         expect(positionOfText(String(id), now)).toEqual({ value: id })
         expect(positionOfText(`after:${id}`, now)).toEqual({ value: { after: id } })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import type { Position, TopicSelector } from '../api/read-api.js'
@@ -8,8 +8,8 @@ import { checkIdOrTime, checkPosition, checkSelector } from './position.js'
 const id = fc.bigInt({ min: 0n, max: 2n ** 64n - 3n })
 
 describe('a position', () => {
-  it('that is an id, a time, or behind an id, is an id', () => {
-    fc.assert(
+  it('that is an id, a time, or behind an id, is an id', async () => {
+    await fc.assert(
       fc.property(id, fc.date({ noInvalidDate: true }), (given, date) => {
         expect(checkPosition(given, false)).toEqual({ type: 'id', id: given })
         expect(checkPosition({ after: given }, false)).toEqual({ type: 'id', id: given + 1n })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { nameBytes } from './names.js'
 import { escapeTopic } from './topic-escape.js'
@@ -18,13 +18,13 @@ test.each([
   expect(nameBytes('topic', topic)).toBeDefined()
 })
 
-test('two texts never share a topic', () => {
+test('two texts never share a topic', async () => {
   const unescape = (topic: string): string =>
     topic.replaceAll(/%(25|2A|3A|[01][0-9A-F]|7F)/gi, (_escape, code: string) => {
       return String.fromCharCode(Number.parseInt(code, 16))
     })
   const text = fc.string({ unit: fc.constantFrom('%', '2', '5', '3', 'a', 'A', ':', '*', '\n') })
-  fc.assert(
+  await fc.assert(
     fc.property(text, (source) => {
       expect(unescape(escapeTopic(source))).toBe(source)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { NumberMap } from './number-map.js'
@@ -10,8 +10,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.constant('clear' as const) },
 )
 
-it('holds what a Map holds', () => {
-  fc.assert(
+it('holds what a Map holds', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 100 }), (steps) => {
       const numbers = new NumberMap<{ step: number }>()
       const map = new Map<number, { step: number }>()

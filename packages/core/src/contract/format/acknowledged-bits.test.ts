@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { readAcknowledged, writeAcknowledged } from './acknowledged-bits.js'
@@ -22,9 +22,9 @@ function rangesAfter(position: number, lengths: readonly (readonly [number, numb
 }
 
 describe('acknowledged events as bits', () => {
-  it('are read as they were written', () => {
+  it('are read as they were written', async () => {
     const length = fc.oneof(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 1, max: 300 }))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.array(fc.tuple(length, length)), (position, lengths) => {
         const ranges = rangesAfter(position, lengths)
         const reader = new RecordReader(encoded(ranges))
@@ -35,9 +35,9 @@ describe('acknowledged events as bits', () => {
     )
   })
 
-  it('follow each change, although unchanged pages are not encoded again', () => {
+  it('follow each change, although unchanged pages are not encoded again', async () => {
     const run = fc.tuple(fc.integer({ min: 1, max: 2000 }), fc.nat(100))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(run, { minLength: 30 }), (runs) => {
         const set = new SequenceRanges()
         for (const [from, more] of runs) {

@@ -5,7 +5,7 @@ import {
   FieldDescriptorProto_Type as Type,
   FileDescriptorProtoSchema,
 } from '@bufbuild/protobuf/wkt'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -75,8 +75,8 @@ function blockOf(attributes?: readonly (EventAttributes | undefined)[], count = 
 }
 
 describe('the attributes of a block', () => {
-  it('decode to what was encoded', () => {
-    fc.assert(
+  it('decode to what was encoded', async () => {
+    await fc.assert(
       fc.property(anyEvents, (events) => {
         const { bytes, hashes } = encode(events)
         const read = new BlockAttributes(bytes, events.length)
@@ -102,8 +102,8 @@ describe('the attributes of a block', () => {
     })
   })
 
-  it('are left out for programs that do not know them', () => {
-    fc.assert(
+  it('are left out for programs that do not know them', async () => {
+    await fc.assert(
       fc.property(anyEvents, (events) => {
         const block = Block.decode('t', blockOf(events, events.length))
         expect(plain(block.events().map(({ attributes }) => attributes))).toEqual(plain(events))
@@ -113,8 +113,8 @@ describe('the attributes of a block', () => {
     )
   })
 
-  it('are those of the events that are picked', () => {
-    fc.assert(
+  it('are those of the events that are picked', async () => {
+    await fc.assert(
       fc.property(anyEvents, fc.func(fc.boolean()), (events, isPicked) => {
         const block = Block.decode('t', blockOf(events, events.length))
         const indexes = events.map((_, index) => index).filter((index) => isPicked(index))

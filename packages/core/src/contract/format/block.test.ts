@@ -5,7 +5,7 @@ import {
   FieldDescriptorProto_Type as Type,
   FileDescriptorProtoSchema,
 } from '@bufbuild/protobuf/wkt'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { Block, blockHeaderBytes, crc32OfBlock, encodeBlock, payloadBytesInBlock } from './block.js'
@@ -67,8 +67,8 @@ function decoded(bytes: Uint8Array): Block {
 }
 
 describe('a block', () => {
-  it('decodes to what was encoded', () => {
-    fc.assert(
+  it('decodes to what was encoded', async () => {
+    await fc.assert(
       fc.property(anyBlock, (given) => {
         const block = decoded(encoded(given))
         expect(block.count).toBe(given.payloads.length)
@@ -92,8 +92,8 @@ describe('a block', () => {
     )
   })
 
-  it('tells the CRC-32 of all its bytes', () => {
-    fc.assert(
+  it('tells the CRC-32 of all its bytes', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1 }), (payloads) => {
         const size = payloads.reduce((sum, { length }) => sum + payloadBytesInBlock(length), 0)
         const bytes = encodeBlock(7n, 1, payloads, blockHeaderBytes + size)
@@ -103,8 +103,8 @@ describe('a block', () => {
     )
   })
 
-  it('gives the same part of its events whether or not all were decoded before', () => {
-    fc.assert(
+  it('gives the same part of its events whether or not all were decoded before', async () => {
+    await fc.assert(
       fc.property(anyBlock, fc.nat(20), fc.nat(20), (given, first, second) => {
         const count = given.payloads.length
         const [from, to] = [
@@ -118,8 +118,8 @@ describe('a block', () => {
     )
   })
 
-  it('has the bytes of a protobuf library, whose bytes it reads', () => {
-    fc.assert(
+  it('has the bytes of a protobuf library, whose bytes it reads', async () => {
+    await fc.assert(
       fc.property(anyBlock, (given) => {
         const bytes = encoded(given)
         const message = fromBinary(eventBlock, bytes) as unknown as Fields
@@ -143,8 +143,8 @@ describe('a block', () => {
     )
   })
 
-  it('is refused with any single byte changed', () => {
-    fc.assert(
+  it('is refused with any single byte changed', async () => {
+    await fc.assert(
       fc.property(anyBlock, fc.integer({ min: 1, max: 255 }), (given, bits) => {
         const bytes = encoded(given)
         for (let at = 0; at < bytes.length; at++) {
@@ -157,8 +157,8 @@ describe('a block', () => {
     )
   })
 
-  it('is refused when it is cut or something follows it', () => {
-    fc.assert(
+  it('is refused when it is cut or something follows it', async () => {
+    await fc.assert(
       fc.property(anyBlock, payload, (given, more) => {
         const bytes = encoded(given)
         for (let length = 0; length < bytes.length; length++) {
@@ -171,8 +171,8 @@ describe('a block', () => {
     )
   })
 
-  it('is refused when its checksum fits but its count does not', () => {
-    fc.assert(
+  it('is refused when its checksum fits but its count does not', async () => {
+    await fc.assert(
       fc.property(anyBlock, fc.nat(40), (given, count) => {
         const bytes = encoded(given)
         if (count === given.payloads.length) return

@@ -1,5 +1,5 @@
 import { crc32 as zlibCrc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { crc32, crc32WithStart, tableCrc32 } from './crc32.js'
@@ -13,8 +13,8 @@ describe('CRC-32', () => {
     expect(crc32(Buffer.from('123456789'))).toBe(0xcbf43926)
   })
 
-  it('is the same from tables as from zlib, from any seed and offset', () => {
-    fc.assert(
+  it('is the same from tables as from zlib, from any seed and offset', async () => {
+    await fc.assert(
       fc.property(
         bytes,
         fc.nat(20),
@@ -31,8 +31,8 @@ describe('CRC-32', () => {
     )
   })
 
-  it('of a whole is that of its parts, one after the other', () => {
-    fc.assert(
+  it('of a whole is that of its parts, one after the other', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (first, second) => {
         expect(table(second, table(first))).toBe(table(Buffer.concat([first, second])))
       }),
@@ -40,8 +40,8 @@ describe('CRC-32', () => {
     )
   })
 
-  it('follows from that of bytes with another start', () => {
-    fc.assert(
+  it('follows from that of bytes with another start', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, fc.uint8Array({ maxLength: 5000 }), (before, after, rest) => {
         const known = crc32(rest, crc32(before))
         const expected = crc32(Buffer.concat([after, rest]))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   putUint32LittleEndian,
@@ -22,8 +22,8 @@ function byView(put: (view: DataView) => void): Uint8Array {
 }
 
 describe('integers of fixed length', () => {
-  test('are the bytes that a DataView writes, and are read back', () => {
-    fc.assert(
+  test('are the bytes that a DataView writes, and are read back', async () => {
+    await fc.assert(
       fc.property(uint64, (value) => {
         const big = new Uint8Array(12).fill(0xaa)
         putUint64BigEndian(big, 2, value)
@@ -37,8 +37,8 @@ describe('integers of fixed length', () => {
     )
   })
 
-  test('of four bytes as well', () => {
-    fc.assert(
+  test('of four bytes as well', async () => {
+    await fc.assert(
       fc.property(fc.nat(2 ** 32 - 1), (value) => {
         const bytes = new Uint8Array(12).fill(0xaa)
         putUint32LittleEndian(bytes, 3, value)

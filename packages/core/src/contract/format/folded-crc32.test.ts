@@ -1,5 +1,5 @@
 import { crc32 as zlibCrc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { crc32, tableCrc32 } from './crc32.js'
@@ -17,10 +17,10 @@ const nearBounds = fc
   .tuple(fc.constantFrom(0, 128 * 1024, 256 * 1024), fc.nat(2), fc.integer({ min: -17, max: 17 }))
   .map(([steps, times, more]) => Math.max(steps + times * foldedBytesMin + more, 1))
 
-it('is the CRC-32 of zlib for any length, offset and seed', () => {
+it('is the CRC-32 of zlib for any length, offset and seed', async () => {
   const length = fc.oneof(nearBounds, fc.integer({ min: 1, max: 390_000 }))
   const seeds = fc.integer({ min: 0, max: 2 ** 32 - 1 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(10_000), length, seeds, (from, count, seed) => {
       const bytes = noise.subarray(from, from + count)
       expect(crc32(bytes, seed)).toBe(zlibCrc32(bytes, seed))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { PostponedEvents } from './postponed-events.js'
@@ -11,8 +11,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ deleteTo: sequence }) },
 )
 
-it('knows of each event what a map of all of them would, also when it was stored between', () => {
-  fc.assert(
+it('knows of each event what a map of all of them would, also when it was stored between', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const postponed = new PostponedEvents(undefined, 0n, 0)
       const expected = new Map<number, number>()

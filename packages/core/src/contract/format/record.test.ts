@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { decodeCommit, encodeCommit } from '../../level/format/commit-record.js'
@@ -126,8 +126,8 @@ const records = {
 describe.each(Object.keys(records))('a %s record', (name) => {
   const [values, encode, decode] = records[name]!
 
-  it('decodes to what was encoded', () => {
-    fc.assert(
+  it('decodes to what was encoded', async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         expect(decode(encode(value))).toEqual(value)
       }),
@@ -135,8 +135,8 @@ describe.each(Object.keys(records))('a %s record', (name) => {
     )
   })
 
-  it('is refused with any single byte changed, cut, or added to', () => {
-    fc.assert(
+  it('is refused with any single byte changed, cut, or added to', async () => {
+    await fc.assert(
       fc.property(values, fc.integer({ min: 1, max: 255 }), (value, bits) => {
         const bytes = encode(value)
         for (let at = 0; at < bytes.length; at++) {
@@ -174,8 +174,8 @@ describe('a record', () => {
     fc.record({ type: fc.constant('text' as const), value: text }),
   )
 
-  it('gives its fields back in order and then ends', () => {
-    fc.assert(
+  it('gives its fields back in order and then ends', async () => {
+    await fc.assert(
       fc.property(fc.array(field), (fields) => {
         const writer = new RecordWriter()
         for (const { type, value } of fields) {

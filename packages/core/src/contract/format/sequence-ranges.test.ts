@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { SequenceRanges } from './sequence-ranges.js'
@@ -8,8 +8,8 @@ const change = fc.oneof(
   { weight: 1, arbitrary: fc.record({ takeFrom: fc.integer({ min: 1, max: 40 }) }) },
 )
 
-it('is a set of sequences as ranges that do not touch', () => {
-  fc.assert(
+it('is a set of sequences as ranges that do not touch', async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
       const ranges = new SequenceRanges()
       const set = new Set<number>()

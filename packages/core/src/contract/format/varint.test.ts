@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { putVarint, varintBytes, varintEnd, varintOf } from './varint.js'
 
@@ -8,8 +8,8 @@ test('a varint has its lowest bits first', () => {
   expect([...bytes]).toEqual([0xac, 0x02])
 })
 
-test('each safe integer is read as it was written, but not if its last byte is missing', () => {
-  fc.assert(
+test('each safe integer is read as it was written, but not if its last byte is missing', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeNat(), fc.nat(53), (number, shift) => {
       const value = Math.floor(number / 2 ** shift)
       const bytes = new Uint8Array(12)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EventAttributes } from '../api/event-attributes.js'
 import { BytePool } from './byte-pool.js'
@@ -33,15 +33,18 @@ const records = fc.record({
   ),
 })
 
-test.for([true, false])('records come back as they were written (shared memory: %s)', (shares) => {
-  fc.assert(
-    fc.property(fc.array(records, { maxLength: 4 }), (given) => {
-      const pool = new BytePool(shares)
-      const read = given.map((record) => encodeWaiting(pool, record, record)).map(decodeWaiting)
-      const comparable = (all: typeof given) =>
-        all.map((one) => ({ ...one, payload: Buffer.from(one.payload).toString('hex') }))
-      expect(comparable(read as typeof given)).toEqual(comparable(given))
-    }),
-    { numRuns: 40 },
-  )
-})
+test.for([true, false])(
+  'records come back as they were written (shared memory: %s)',
+  async (shares) => {
+    await fc.assert(
+      fc.property(fc.array(records, { maxLength: 4 }), (given) => {
+        const pool = new BytePool(shares)
+        const read = given.map((record) => encodeWaiting(pool, record, record)).map(decodeWaiting)
+        const comparable = (all: typeof given) =>
+          all.map((one) => ({ ...one, payload: Buffer.from(one.payload).toString('hex') }))
+        expect(comparable(read as typeof given)).toEqual(comparable(given))
+      }),
+      { numRuns: 40 },
+    )
+  },
+)

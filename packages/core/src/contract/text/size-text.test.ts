@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { sizeOfText, textOfSize } from './size-text.js'
@@ -36,9 +36,9 @@ describe('a size', () => {
     expect(sizeOfText('0.4B')).toEqual({ expected: 'a size of a byte or more' })
   })
 
-  it('is read as it was printed', () => {
+  it('is read as it was printed', async () => {
     const unit = fc.constantFrom(1, ...Object.values(units))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(5_000_000), unit, (count, factor) => {
         const bytes = count * factor
         expect(sizeOfText(textOfSize(bytes))).toEqual({ value: bytes })
@@ -47,8 +47,8 @@ describe('a size', () => {
     )
   })
 
-  it('keeps each digit behind its point', () => {
-    fc.assert(
+  it('keeps each digit behind its point', async () => {
+    await fc.assert(
       fc.property(fc.nat(999_999), fc.nat(999), (whole, thousandths) => {
         const text = `${whole}.${String(thousandths).padStart(3, '0')}`
         expect(sizeOfText(`${text}kB`)).toEqual({ value: whole * 1000 + thousandths })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { type BlockName, decodeCommit, encodeCommit, withoutBlocksOf } from './commit-record.js'
@@ -11,8 +11,8 @@ const names: fc.Arbitrary<BlockName[]> = fc.array(
   { maxLength: 20 },
 )
 
-it('a commit without some blocks lists all others', () => {
-  fc.assert(
+it('a commit without some blocks lists all others', async () => {
+  await fc.assert(
     fc.property(names, fc.bigInt({ min: 0n, max: 5n }), (all, end) => {
       const left = all.filter((name) => name.lastId >= end)
       const bytes = encodeCommit(all)

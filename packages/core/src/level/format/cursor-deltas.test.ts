@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeDelta, headOf, withDeltas } from './cursor-deltas.js'
 import { type CursorRecord, newCursorRecord } from '../../contract/format/cursor-record.js'
@@ -41,8 +41,8 @@ const record = fc
   })
   .map((lists): CursorRecord => ({ ...newCursorRecord, ...lists }))
 
-it('the deltas add up to each record of a series', () => {
-  fc.assert(
+it('the deltas add up to each record of a series', async () => {
+  await fc.assert(
     fc.property(fc.array(record, { maxLength: 6 }), (records) => {
       const deltas = records.map((after, at) => encodeDelta(records[at - 1], after))
       for (const [at, one] of records.entries())

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { newCursorRecord } from '../../contract/format/cursor-record.js'
@@ -12,8 +12,8 @@ const step = fc.oneof(
   }),
 )
 
-it('knows of each event what a list of all of them would, also when it was stored between', () => {
-  fc.assert(
+it('knows of each event what a list of all of them would, also when it was stored between', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const attempts = new DeliveryAttempts(newCursorRecord)
       const counts = new Map<number, number>()

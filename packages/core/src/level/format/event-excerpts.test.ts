@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { EventAttributes } from '../../contract/api/event-attributes.js'
 import { LogEvent } from '../../contract/api/log-event.js'
@@ -30,9 +30,9 @@ const blocks = fc
     return Block.decode('orders', encodeEvents(events, { isMerged }))
   })
 
-it('an excerpt is a block with the same event, and needs no byte behind it', () => {
+it('an excerpt is a block with the same event, and needs no byte behind it', async () => {
   const [walk, target] = [new EventWalk(), new Uint8Array(10_000)]
-  fc.assert(
+  await fc.assert(
     fc.property(blocks, (block) => {
       for (const [index, event] of block.events().entries()) {
         if (event.tags.length === 0) continue
@@ -50,9 +50,9 @@ it('an excerpt is a block with the same event, and needs no byte behind it', () 
   )
 })
 
-it('a walk through changed bytes ends, at worst with a BlockError', () => {
+it('a walk through changed bytes ends, at worst with a BlockError', async () => {
   const [walk, target] = [new EventWalk(), new Uint8Array(1000)]
-  fc.assert(
+  await fc.assert(
     fc.property(blocks, fc.nat(), fc.nat(255), ({ bytes, count }, at, byte) => {
       try {
         walk.begin(bytes.with(at % bytes.length, byte))

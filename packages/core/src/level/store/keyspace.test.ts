@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { appendId, compareBytes, keyspaceNames, keyspaces, within } from './keyspace.js'
@@ -30,8 +30,8 @@ const compareNames = (first: string, second: string): number =>
   compareBytes(Buffer.from(`${first}:`), Buffer.from(`${second}:`))
 
 describe('keys of events', () => {
-  it('sort as their topics and then their ids do', () => {
-    fc.assert(
+  it('sort as their topics and then their ids do', async () => {
+    await fc.assert(
       fc.property(name, name, id, id, (first, second, firstId, secondId) => {
         const order = compareBytes(eventKey(first, firstId), eventKey(second, secondId))
         const ids = firstId < secondId ? -1 : firstId > secondId ? 1 : 0
@@ -42,8 +42,8 @@ describe('keys of events', () => {
     )
   })
 
-  it('give topic and id back', () => {
-    fc.assert(
+  it('give topic and id back', async () => {
+    await fc.assert(
       fc.property(name, id, (topic, eventId) => {
         expect(events.topicAndId(eventKey(topic, eventId))).toEqual({ topic, id: eventId })
       }),
@@ -51,8 +51,8 @@ describe('keys of events', () => {
     )
   })
 
-  it('lie within the range of their topic, and no others do', () => {
-    fc.assert(
+  it('lie within the range of their topic, and no others do', async () => {
+    await fc.assert(
       fc.property(name, name, id, (topic, other, eventId) => {
         const { gte, lt } = within(events.topicPrefix(topic))
         const key = eventKey(other, eventId)
@@ -65,8 +65,8 @@ describe('keys of events', () => {
 })
 
 describe('a keyspace', () => {
-  it('gives the two names of a key back', () => {
-    fc.assert(
+  it('gives the two names of a key back', async () => {
+    await fc.assert(
       fc.property(name, name, (topic, consumer) => {
         expect(cursors.names(cursors.nameKey(topic, consumer))).toEqual({ topic, name: consumer })
         expect(topics.text(topics.key(topic))).toBe(topic)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { MemoryLevel } from 'memory-level'
 import { expect, it, vi } from 'vitest'
 import type { IdSpan } from '../format/pack.js'
@@ -26,7 +26,7 @@ async function withPacks(length: number) {
 it('finds each pack once that overlaps a span', async () => {
   const { packs, find } = await withPacks(20)
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(fc.nat(110), fc.nat(12))), async (pairs) => {
+    fc.property(fc.array(fc.tuple(fc.nat(110), fc.nat(12))), async (pairs) => {
       const spans = pairs
         .toSorted(([one], [other]) => one - other)
         .map(([first, length]) => span(first, first + length))

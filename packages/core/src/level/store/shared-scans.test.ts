@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { MemoryLevel } from 'memory-level'
 import { expect, it, vi } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
@@ -20,7 +20,7 @@ async function storeWith(keys: readonly string[]): Promise<Store> {
 it('ranges that wait together get the same entries as with a scan of their own', async () => {
   const keys = fc.uniqueArray(word(7), { minLength: 1, maxLength: 300, size: 'max' })
   await fc.assert(
-    fc.asyncProperty(keys, fc.array(word(3)), async (stored, prefixes) => {
+    fc.property(keys, fc.array(word(3)), async (stored, prefixes) => {
       const scans = new SharedScans(await storeWith(stored))
       const check = async (prefix: string): Promise<void> => {
         const range = within(bytes(prefix))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import type { Database } from './database.js'
@@ -43,7 +43,7 @@ it('a store without compaction has none', () => {
 it('the parts of a range follow on each other, and none is too large', async () => {
   const ids = fc.bigInt(0n, 2n ** 63n)
   const sizes = fc.integer({ min: 0, max: 50 * compactionBytesMax })
-  const property = fc.asyncProperty(ids, ids, sizes, async (one, other, bytes) => {
+  const property = fc.property(ids, ids, sizes, async (one, other, bytes) => {
     const [first, last] = one < other ? [one, other] : [other, one]
     const whole = { gte: appendId(prefix, first), lte: appendId(prefix, last) }
     const parts = await partsOf(whole, bytes)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../../tests-support/seeds.js'
 import { LogEvent } from '../../../contract/api/log-event.js'
@@ -23,8 +23,8 @@ const step = fc.record({
   gap: fc.constantFrom(0, 0, 1, 5),
 })
 
-it('knows of each event what a list of all of them would, also when it was stored between', () => {
-  fc.assert(
+it('knows of each event what a list of all of them would, also when it was stored between', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       const list: Known[] = []
       const tasks = new Map<bigint, Task>()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../../tests-support/seeds.js'
 import { EventAttributes } from '../../../contract/api/event-attributes.js'
@@ -18,9 +18,9 @@ interface Open {
   state: 'kept' | 'free' | 'held'
 }
 
-it('lets an event go once no earlier one and no held one has a value of it', () => {
+it('lets an event go once no earlier one and no held one has a value of it', async () => {
   const names = fc.constantFrom<string[]>(['topic'], ['customer'], ['topic', 'customer'], ['order'])
-  fc.assert(
+  await fc.assert(
     fc.property(names, fc.array(step, { maxLength: 80, size: 'max' }), (orders, steps) => {
       const open: Open[] = []
       const lanes = new Lanes(new Set(orders), (free) => {
