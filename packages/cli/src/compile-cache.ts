@@ -1,14 +1,13 @@
-/** Lets Node.js 22.8 and later keep the compiled code of the commands for the next call. */
+/** Lets Node.js keep the compiled code of the commands for the next call. */
 import { mkdirSync, statSync } from 'node:fs'
 import nodeModule from 'node:module'
 import { isAbsolute, join } from 'node:path'
 
 export function enableCompileCache(environment: NodeJS.ProcessEnv): void {
-  const modules = nodeModule as { enableCompileCache?(folder: string): unknown }
   const isDecided = environment['NODE_COMPILE_CACHE'] ?? environment['NODE_DISABLE_COMPILE_CACHE']
-  if (modules.enableCompileCache === undefined || isDecided !== undefined) return
+  if (isDecided !== undefined) return
   const folder = ownCacheFolder(environment)
-  if (folder !== undefined) modules.enableCompileCache(folder)
+  if (folder !== undefined) nodeModule.enableCompileCache(folder)
 }
 
 /**

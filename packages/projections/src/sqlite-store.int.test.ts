@@ -1,5 +1,5 @@
-import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import { EventLog } from '@goethe/core'
 import type BetterSqlite3 from 'better-sqlite3'
 import Database from 'libsql'
@@ -51,17 +51,11 @@ test('a database of better-sqlite3 fits, and `apply` gets it as it is', () => {
   expect(sqliteStore(database, 'orders').name).toBe('orders')
 })
 
-// Node.js has an SQLite of its own from version 22.13 on.
-const drivers = ['libsql', 'node:sqlite'].filter(
-  (name) => !name.startsWith('node:') || isBuiltin(name),
-)
-
-test.each(drivers)('a database of %s works', async (name) => {
-  const module = (await import(/* @vite-ignore */ name)) as Record<
-    string,
-    new (path: string) => unknown
-  >
-  const own = new (module['DatabaseSync'] ?? module['default'])!(':memory:') as SqliteDatabase
+test.each([
+  ['libsql', (): SqliteDatabase => new Database(':memory:')],
+  ['node:sqlite', (): SqliteDatabase => new DatabaseSync(':memory:')],
+])('a database of %s works', async (_, open) => {
+  const own = open()
   const store = sqliteStore(own, 'orders')
   const create = (): unknown => own.exec('CREATE TABLE orders (item TEXT)')
   const apply: ProjectionOptions<SqliteDatabase>['apply'] = (events) => {

@@ -4,7 +4,6 @@
  * It does not use the SDK's own chain, which ends at the metadata address of the machine, and which takes another
  * identity when the intended one fails.
  */
-import { state } from '@aws-sdk/core/client'
 import { fromHttp } from '@aws-sdk/credential-provider-http'
 import { type FromIniInit, fromIni } from '@aws-sdk/credential-provider-ini'
 import { fromTokenFile, fromWebToken } from '@aws-sdk/credential-provider-web-identity'
@@ -41,8 +40,6 @@ const allowInstanceRole = 'pass --bucket-instance-role, or the option `instanceR
 
 /** Each call reads the files again and creates a new provider, so it finds rotated keys and tokens. */
 export async function awsAccess(search: AwsSearch): Promise<AwsAccess> {
-  // The SDK would warn that its later versions drop Node.js 20. The build has a copy of its own, which does not.
-  state.warningEmitted = true
   const profile = await readProfile()
   const source = sourceOf(profile, search)
   const requests = new ProviderRequests()

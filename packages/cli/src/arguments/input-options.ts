@@ -64,8 +64,8 @@ export function withInputOptions(command: Command): Command {
 
 /** Explains these options in the help of commands that have them. */
 export const inputHelp = `Input:
-  goethe unpacks gzip, and Zstandard from Node.js 22.15 on. It reads UTF-8, and UTF-16 with a
-  byte order mark; --encoding names any other. --format is one of
+  goethe unpacks gzip and Zstandard. It reads UTF-8, and UTF-16 with a byte order mark;
+  --encoding names any other. --format is one of
     auto   csv or tsv if the file name ends so; json if the first line opens an object or array that
            continues on the next line, or if the input is one array of objects; otherwise lines
     lines  each line is an event, without its line ending (LF or CR LF); empty lines are skipped

@@ -1,3 +1,4 @@
+import type { ServerStatus } from '@goethe/client'
 import { formatDuration, formatSize, plural } from '@goethe/core/internal'
 import { Command } from 'commander'
 import { formatTime } from '../arguments/time.js'
@@ -108,12 +109,15 @@ async function describe(
   if (found.endsAtGap) await output.line(gapNote)
 }
 
+async function bucketOfServer(place: ServerPlace): Promise<ServerStatus['bucket']> {
+  await using client = await openServer(place)
+  const own = (await client.status()).bucket
+  const cluster = own === undefined ? await clusterOf(client) : undefined
+  return cluster === undefined || 'state' in cluster ? own : await leaderBucket(cluster, place)
+}
+
 async function askServer({ output }: Shell, place: ServerPlace, options: Options): Promise<void> {
-  const bucket = await thenClose(await openServer(place), async (client) => {
-    const own = (await client.status()).bucket
-    const cluster = own === undefined ? await clusterOf(client) : undefined
-    return cluster === undefined || 'state' in cluster ? own : leaderBucket(cluster, place)
-  })
+  const bucket = await bucketOfServer(place)
   if (bucket === undefined) {
     throw new Failure('This server does not copy its log to a bucket', {
       advice: 'Start it with --bucket. A cluster also needs a leader',
@@ -208,8 +212,8 @@ function purgeCommand(shell: Shell): Command {
         await notes.line('Uploading a full copy, and deleting all that is older …')
       if (place.type === 'directory') await purgeDirectory(shell, place.directory, url, options)
       else {
-        const client = await openServer(place, { deadlineMs: purgeMsMax })
-        await thenClose(client, () => client.purgeBucket({ signal }))
+        await using client = await openServer(place, { deadlineMs: purgeMsMax })
+        await client.purgeBucket({ signal })
       }
       if (isJson(options, output)) return output.json({ purged: true })
       await output.line('The bucket is purged: it has only what the log has now.')
@@ -247,20 +251,9 @@ async function purgeDirectory(
     const log = await withDownload(shell, 'Catching up', (onRestore) =>
       openBucketLog(directory, { bucket, create: false, holdScheduled: true, onRestore }),
     )
-    await thenClose(log, () => log.bucket.purge())
+    // If both calls fail, `await using` would hide their errors in a SuppressedError.
+    await log.bucket.purge().finally(() => log.close())
   } catch (error) {
     explainBucket(error)
-  }
-}
-
-/** Node.js 20 cannot parse `await using`, and some bundlers keep it. */
-async function thenClose<Opened extends { close(): Promise<void> }, Result>(
-  opened: Opened,
-  work: (opened: Opened) => Promise<Result>,
-): Promise<Result> {
-  try {
-    return await work(opened)
-  } finally {
-    await opened.close()
   }
 }

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { type Finding, bad, good, plural } from '@goethe/core/internal'
+import { type Finding, plural } from '@goethe/core/internal'
 import { type BucketPlaceOptions, bucketOf, withBucketOptions } from '../opening/bucket-place.js'
 import { examineBucket } from '../doctor/doctor-bucket.js'
 import { examineDirectory } from '../doctor/doctor-directory.js'
@@ -16,8 +16,6 @@ import { version } from '../version.js'
 interface Options extends LogCommandOptions, BucketPlaceOptions {
   bucket?: string
 }
-
-const nodeMin = [20, 19] as const
 
 export function doctorCommand(shell: Shell): Command {
   const command = logCommand('doctor', 'Diagnose problems and suggest fixes.')
@@ -58,7 +56,6 @@ locks, expiry rules and archive rules.`,
 }
 
 async function* findings(shell: Shell, options: Options): AsyncGenerator<Finding> {
-  yield node(process.versions.node)
   if (options.bucket !== undefined) {
     yield* examineBucket(bucketOf(options.bucket, options, shell.environment), shell.signal)
     if ((options.data ?? options.postgres ?? options.server) === undefined) return
@@ -67,14 +64,6 @@ async function* findings(shell: Shell, options: Options): AsyncGenerator<Finding
   if (place.type === 'directory') yield* examineDirectory(place.directory, shell.signal)
   else if (place.type === 'postgres') yield* examinePostgres(place)
   else yield* examineServer(place, version)
-}
-
-function node(current: string): Finding {
-  const [major = 0, minor = 0] = current.split('.').map(Number)
-  const isNewEnough = major > nodeMin[0] || (major === nodeMin[0] && minor >= nodeMin[1])
-  if (isNewEnough) return good('Node.js', `Version ${current} is new enough.`)
-  const wanted = `Install Node.js ${nodeMin.join('.')} or newer.`
-  return bad('Node.js', `Version ${current} is too old.`, wanted)
 }
 
 function linesOf({ what, state, message, advice }: Finding, colors: Colors): string[] {

@@ -168,7 +168,6 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
     expect((await goethe('postgres schema --apply')).stdout).toContain('already')
     expect((await goethe('postgres status --text')).stdout).toMatch(/synchronous_commit +on/)
     expect((await results('doctor')).map(({ what }) => what)).toEqual([
-      'Node.js',
       'database',
       'schema',
       'rights',

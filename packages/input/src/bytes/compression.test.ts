@@ -84,28 +84,24 @@ describe('Zstandard', () => {
 
   test.each([0x50, 0x5f])('a file may begin with the skippable frame %i', async (first) => {
     const skippable = Buffer.of(first, 0x2a, 0x4d, 0x18, 0, 0, 0, 0)
-    expect(await textOf([skippable, frames[1]!], 1).catch(String)).toMatch(
-      'createZstdDecompress' in zlib ? /^a\n$/ : /Zstandard.*cannot unpack/,
-    )
+    expect(await textOf([skippable, frames[1]!], 1)).toBe('a\n')
   })
 
   test.each([
     ['a window of more than 128 MiB', '00 a8', '--long=31'],
-    ['a dictionary', '01 00 07', '--long=31( -D DICTIONARY)?'],
+    ['a dictionary', '01 00 07', '--long=31 -D DICTIONARY'],
   ])(
     'a frame with %s is refused with the command that unpacks it',
     async (need, header, option) => {
       const frame = Buffer.from(`28b52ffd ${header} 110000 610a`.replaceAll(' ', ''), 'hex')
       await expect(all(unpacked(chunksOf([frame], 100), 'plays.csv.zst'))).rejects.toMatchObject({
-        message: expect.stringContaining('createZstdDecompress' in zlib ? need : 'cannot unpack'),
+        message: expect.stringContaining(need),
         advice: expect.stringMatching(`zstd -dc ${option} FILE \\| goethe … --format csv`),
       })
     },
   )
 
   test.each([1, 7, 1000])('joined files in chunks of %i bytes lose no row', async (size) => {
-    expect(await textOf([...frames, ...frames], size).catch(String)).toMatch(
-      'createZstdDecompress' in zlib ? /^(a\nbbb\n){2}$/ : /Zstandard.*cannot unpack/,
-    )
+    expect(await textOf([...frames, ...frames], size)).toBe('a\nbbb\n'.repeat(2))
   })
 })

@@ -1,33 +1,28 @@
 /**
  * Recognises compressed input by its first bytes, and unpacks the formats that Node.js supports.
  */
-import { CompressionDamage, type ZlibStream, decompressed } from './decompressor.js'
+import { CompressionDamage, decompressed } from './decompressor.js'
 import { lookAhead } from './look-ahead.js'
 import { InputError } from '../input-error.js'
 import { formatOfName } from '../input-format.js'
 import { splitAtFrames } from './zstandard-frames.js'
-import * as zlib from 'node:zlib'
+import { createGunzip, createZstdDecompress } from 'node:zlib'
 
 interface Compression {
   readonly name: string
   /** The first bytes of each file in this format. */
   readonly signature: readonly number[]
   /** Unpacks the format, if Node.js supports it. */
-  readonly unpack?: ((packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) | undefined
+  readonly unpack?: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>
   /** The command that unpacks the format outside this program. */
   readonly command: string
   /** Further advice for the user. */
   readonly hint?: string
 }
 
-/** Available from Node.js 22.15 on. */
-const { createZstdDecompress } = zlib as { createZstdDecompress?: () => ZlibStream }
-
 const zstandard: Omit<Compression, 'signature'> = {
   name: 'Zstandard',
-  unpack:
-    createZstdDecompress &&
-    ((packed) => decompressed(splitAtFrames(packed), createZstdDecompress())),
+  unpack: (packed) => decompressed(splitAtFrames(packed), createZstdDecompress()),
   // Without --long, zstd refuses a large window too.
   command: 'zstd -dc --long=31',
 }
@@ -47,7 +42,7 @@ const compressions: readonly Compression[] = [
   {
     name: 'gzip',
     signature: [0x1f, 0x8b],
-    unpack: (packed) => decompressed(packed, zlib.createGunzip()),
+    unpack: (packed) => decompressed(packed, createGunzip()),
     command: 'gzip -dc',
   },
   { signature: [0x28, 0xb5, 0x2f, 0xfd], ...zstandard },

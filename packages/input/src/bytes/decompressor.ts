@@ -5,7 +5,7 @@
 import type { Transform } from 'node:stream'
 import type { Zlib } from 'node:zlib'
 
-export type ZlibStream = Transform & Zlib
+type ZlibStream = Transform & Zlib
 
 /** Says that compressed data is damaged or incomplete. */
 export class CompressionDamage extends Error {}

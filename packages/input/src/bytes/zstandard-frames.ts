@@ -1,6 +1,6 @@
 /**
- * Finds where the frames of Zstandard end, by their headers (RFC 8878). The zlib of Node.js 22 and 24 stops after a frame
- * unless the chunk ends there too, and it reports no error for a truncated frame.
+ * Finds where the frames of Zstandard end, by their headers (RFC 8878). zlib accepts a file that ends within the magic
+ * number of a frame. In Node.js 26.1, it accepts any truncated frame, and stops after a frame unless the chunk ends there too.
  */
 import { CompressionDamage } from './decompressor.js'
 

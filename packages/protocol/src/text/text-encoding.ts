@@ -1,4 +1,4 @@
-/** Turns bytes from outside into text. The decoder of Node.js misreads windows-1252, euc-kr and big5, even with `fatal`. */
+/** Turns bytes from outside into text. The decoder of Node.js misreads euc-kr and big5, even with `fatal`. */
 import { TextDecoder, getBOMEncoding } from '@exodus/bytes/encoding.js'
 
 export type Decoder = InstanceType<typeof globalThis.TextDecoder>

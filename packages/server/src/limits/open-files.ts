@@ -1,7 +1,7 @@
 /** Determines how many files this process can have open, and how many of them the log needs. */
 import { readFileSync } from 'node:fs'
 
-/** The types of Node.js 20 lack this property. */
+/** The types of Node.js lack this property. */
 type Report = typeof process.report & { excludeNetwork?: boolean }
 interface UserLimits {
   userLimits?: { open_files?: { soft?: number | string } }

@@ -200,10 +200,10 @@ export async function replaceFile(from: string, to: string): Promise<void> {
   }
 }
 
-/** Some file systems do not tell their size. */
+/** Some file systems do not tell their size. Blocks count in units of `frsize`, which Bun and Deno do not report. */
 export function freeBytesIn(directory: string): Promise<number> {
   return statfs(directory).then(
-    ({ bavail, bsize, blocks }) => (blocks === 0 ? Infinity : bavail * bsize),
+    ({ bavail, blocks, bsize, frsize }) => (blocks === 0 ? Infinity : bavail * (frsize || bsize)),
     () => Infinity,
   )
 }

@@ -46,7 +46,7 @@ function lossIn(value: unknown, depth: number): Loss | undefined {
     return undefined
   }
   if (ArrayBuffer.isView(value)) return undefined
-  // In Node.js 20, an iterator has the constructor of plain objects.
+  // In a browser without the class `Iterator`, an iterator has the constructor of plain objects.
   const isPlain = value.constructor === Object && !(Symbol.iterator in value)
   const own = isPlain ? undefined : lossOfInstance(value)
   if (own !== undefined) return own

@@ -1,7 +1,6 @@
 /** The offsets of a time zone. Times are UNIX milliseconds; a wall time is what the zone's clocks show, read as UTC. */
 import { ArgumentError } from '../errors.js'
 import { cronPatternsMax } from '../limits.js'
-import { offsetMinutesOf } from '../text/date-text.js'
 import { describeValue } from './names.js'
 
 /** No offset is as large as this, and no zone changes its offset twice within two days. */
@@ -10,27 +9,19 @@ const dayMs = 86_400_000
 /** A format is slow to make, and its memory lies outside of the heap. */
 const formats = new Map<string, Intl.DateTimeFormat>()
 
-/** The offsets that `Intl` takes as zones, but only from Node.js 22 on. */
-const fixedOffset = /^[+-]([01]\d|2[0-3])(:?[0-5]\d)?$/
-
 export class TimeZone {
-  /** Undefined for a fixed offset. */
-  readonly #format: Intl.DateTimeFormat | undefined
-  readonly #fixedMs: number = 0
+  readonly #format: Intl.DateTimeFormat
 
   /** Takes a name, or a fixed offset such as '-07:00'. Throws ArgumentError for anything else. */
   constructor(name: string) {
-    if (fixedOffset.test(name)) this.#fixedMs = offsetMinutesOf(name) * 60_000
-    else this.#format = formatOf(name)
+    this.#format = formatOf(name)
   }
 
   get isUtc(): boolean {
-    if (this.#format === undefined) return this.#fixedMs === 0
-    return /^(Etc\/)?(UTC|GMT)$/.test(this.#format.resolvedOptions().timeZone)
+    return /^((Etc\/)?(UTC|GMT)|\+00:00)$/.test(this.#format.resolvedOptions().timeZone)
   }
 
   offsetAt(timeMs: number): number {
-    if (this.#format === undefined) return this.#fixedMs
     const [, sign, hours = 0, minutes = 0] =
       /GMT([+-])(\d+):(\d+)/.exec(this.#format.format(timeMs)) ?? []
     return (sign === '-' ? -60_000 : 60_000) * (60 * Number(hours) + Number(minutes))

@@ -21,8 +21,7 @@ describe('CRC-32', () => {
         fc.integer({ min: 0, max: 2 ** 32 - 1 }),
         (all, from, seed) => {
           const part = all.subarray(from)
-          // zlib's `crc32` ignores the seed if there are no bytes.
-          const expected = part.length === 0 ? seed : zlibCrc32(part, seed)
+          const expected = zlibCrc32(part, seed)
           expect(table(part, seed)).toBe(expected)
           expect(crc32(part, seed)).toBe(expected)
         },

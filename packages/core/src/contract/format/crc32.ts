@@ -6,15 +6,7 @@ import { foldedBytesMin, foldedCrc32 } from './folded-crc32.js'
  */
 type Crc32 = (bytes: Uint8Array, seed?: number) => number
 
-declare const process: { getBuiltinModule?(id: string): unknown } | undefined
-
-function zlibCrc32(): Crc32 | undefined {
-  if (typeof process === 'undefined') return undefined
-  const zlib = process.getBuiltinModule?.('node:zlib') as { crc32?: Crc32 } | undefined
-  const crc = zlib?.crc32
-  // zlib's `crc32` ignores the seed if there are no bytes.
-  return crc && ((bytes, seed = 0) => (bytes.length === 0 ? seed : crc(bytes, seed)))
-}
+declare const process: { getBuiltinModule?(id: 'node:zlib'): { crc32?: Crc32 } | undefined } | undefined
 
 /** The portable implementation: eight tables, eight bytes a step (Kounavis and Berry, 2005). */
 export function tableCrc32(): (
@@ -68,7 +60,8 @@ export function tableCrc32(): (
 
 const portable = tableCrc32()
 
-const plain: Crc32 = zlibCrc32() ?? portable
+const zlib = typeof process === 'undefined' ? undefined : process.getBuiltinModule?.('node:zlib')
+const plain: Crc32 = zlib?.crc32 ?? portable
 let forLarge: ReturnType<typeof foldedCrc32>
 
 /** The fastest CRC-32 that this runtime offers. */

@@ -1,6 +1,6 @@
 /** The result of one check, as `goethe doctor` and the console show it. */
 export interface Finding {
-  /** What was checked: 'Node.js', 'free space'. */
+  /** What was checked: 'schema', 'free space'. */
   what: string
   state: 'good' | 'warning' | 'bad'
   /** The result, as a sentence. */

@@ -4,8 +4,8 @@ import { identityOf } from './call.js'
 
 /**
  * Returns a signal that fires when the client goes away or may no longer read, and when the server
- * stops. It does not use `AbortSignal.any`: on Node.js 20, that would leak memory for each stream
- * on `stopping`, which exists as long as the server.
+ * stops. It does not use `AbortSignal.any`: `stopping` exists as long as the server, and would keep
+ * the signal of each stream that still has a listener.
  */
 export function endOf(
   request: FastifyRequest,
