@@ -27,8 +27,7 @@ export class ConsoleUser {
 
   /** Confirms a dialog after `step`. Requests wait meanwhile, so that no refresh shows the step's effect before. */
   async confirmAfter(name: string, step: () => Promise<unknown>): Promise<void> {
-    let resume!: () => void
-    const resumed = new Promise<void>((resolve) => (resume = resolve))
+    const { promise: resumed, resolve: resume } = Promise.withResolvers<void>()
     await this.page.route(/\/v1\//, (route) => resumed.then(() => route.continue()))
     await step()
     await this.confirm(name)

@@ -191,10 +191,8 @@ it('an append that was refused until its deadline is not sent any more', async (
     },
   })
   let streams = 0
-  let ask!: () => void
-  const asked = new Promise<void>((resolve) => (ask = resolve))
-  let release!: () => void
-  const released = new Promise<void>((resolve) => (release = resolve))
+  const { promise: asked, resolve: ask } = Promise.withResolvers<void>()
+  const { promise: released, resolve: release } = Promise.withResolvers<void>()
   const server = await TestServer.start(log, {
     context: {
       // The second stream is open, but the server does not allow the client to send yet.

@@ -4,12 +4,9 @@ export class CallsInFlight {
 
   /** Resolves or rejects as the call does. */
   async add<Result>(call: Promise<Result>): Promise<Result> {
-    let end!: () => void
     // `ended` does not wait for the promise of the call itself: a rejection's stack names the
     // caller only while nobody else awaits the promise.
-    const ended = new Promise<void>((resolve) => {
-      end = resolve
-    })
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>()
     this.#ends.add(ended)
     try {
       return await call

@@ -220,8 +220,7 @@ describe("a client's journal", () => {
   const greet = (run: Run) => run.step('greet', () => 'hello')
   /** Resolves to the result of a run, or to the first error that the program gets. */
   async function outcomeOn(client: Awaited<ReturnType<typeof clientOf>>): Promise<string> {
-    let onError!: (error: unknown) => void
-    const reported = new Promise((resolve) => (onError = resolve))
+    const { promise: reported, resolve: onError } = Promise.withResolvers<unknown>()
     const flows = workflows(client, { greet }, { strict: true, topic: 'own', onError })
     try {
       await using _worker = await flows.work()

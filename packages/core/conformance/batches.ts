@@ -299,8 +299,7 @@ function watched(
   inner: ConsumerApi,
   count: number,
 ): { worker: Pick<ConsumerApi, 'run' | 'idle' | 'close'>; taken: Promise<void> } {
-  let onTaken!: () => void
-  const taken = new Promise<void>((resolve) => (onTaken = resolve))
+  const { promise: taken, resolve: onTaken } = Promise.withResolvers<void>()
   let left = count
   const run: ConsumerApi['run'] = (handler, options) =>
     inner.run((event, delivery) => {

@@ -223,8 +223,7 @@ function rolloutTests({ test }: Suite): void {
     const earlier = log.consumer('videos', 'mailer')
     const deliveries = iterate(earlier)
     await (await nextOf(deliveries)).ack()
-    let onWarning!: (message: string) => void
-    const warned = new Promise<string>((resolve) => (onWarning = resolve))
+    const { promise: warned, resolve: onWarning } = Promise.withResolvers<string>()
     const later = log.consumer(['videos', 'digests'], 'mailer', { ...inherits, onWarning })
     const idle = later.idle()
     assert(

@@ -187,8 +187,7 @@ function consumerTests({ test }: Suite): void {
       assertEqual(await work(log, topic, { from: 4 }), [])
     }
     for (const topic of ['orders', 'missing']) {
-      let onWarning!: (text: string) => void
-      const warning = new Promise<string>((resolve) => (onWarning = resolve))
+      const { promise: warning, resolve: onWarning } = Promise.withResolvers<string>()
       const worker = log.consumer(topic, 'billing', { from: 5, onWarning })
       const next = nextOf(iterate(worker))
       assertEqual(codeOf(await warning), 'GOETHE_FUTURE_POSITION')

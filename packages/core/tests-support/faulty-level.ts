@@ -126,8 +126,7 @@ class FaultyIterator extends AbstractIterator<FaultyLevel, Bytes, Bytes> {
 /** Holds the next write until released; the works that come meanwhile share the commit after it. */
 export function holdNextWrite(level: FaultyLevel): { held: Promise<void>; release(): void } {
   let release!: () => void
-  let arrived!: () => void
-  const held = new Promise<void>((resolve) => (arrived = resolve))
+  const { promise: held, resolve: arrived } = Promise.withResolvers<void>()
   const released = new Promise<void>((resolve) => (release = resolve))
   level.faults.write = async (operations, write) => {
     level.faults.write = undefined

@@ -51,8 +51,7 @@ export function tableBytesIn(directory: string): number {
 
 /** Resolves when an export waits with its snapshot. The result lets it finish. */
 function stallExport(log: EventLog): Promise<() => Promise<unknown>> {
-  let goOn!: () => void
-  const waiting = new Promise<void>((resolve) => (goOn = resolve))
+  const { promise: waiting, resolve: goOn } = Promise.withResolvers<void>()
   return new Promise((resolve, reject) => {
     const exporting = log.exportTo(() => {
       resolve(() => {

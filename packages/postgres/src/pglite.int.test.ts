@@ -208,8 +208,7 @@ describe('postgresStore', () => {
 
   test('follows the log while it runs', async () => {
     const log = await emptyLog()
-    let onApplied!: () => void
-    const applied = new Promise<void>((resolve) => (onApplied = resolve))
+    const { promise: applied, resolve: onApplied } = Promise.withResolvers<void>()
     const projection = sales(log, async () => onApplied())
     const running = projection.run()
     await database.transaction((transaction) => log.within(transaction).append('sales', 'Faust'))

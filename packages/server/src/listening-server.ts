@@ -61,8 +61,7 @@ async function start(
   const data = store.database === undefined && config.data !== '' ? config.data : undefined
   logger.info({ ...addresses, data }, 'Goethe is ready')
   let stopping: Promise<void> | undefined
-  let onStopped: (failure: Error | undefined) => void
-  const stopped = new Promise<Error | undefined>((resolve) => (onStopped = resolve))
+  const { promise: stopped, resolve: onStopped } = Promise.withResolvers<Error | undefined>()
   let failure: Error | undefined
   const stop: Server['stop'] = ({ deadlineMs = config.shutdown.deadlineMs } = {}) => {
     stopping ??= steps.undo(deadlineMs).then(async () => {

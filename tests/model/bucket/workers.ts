@@ -26,8 +26,7 @@ export async function handOverJobs(
   )
   const running = new Map<string, () => void>()
   const done = new Set<number>()
-  let onBusy!: () => void
-  const busy = new Promise<void>((resolve) => (onBusy = resolve))
+  const { promise: busy, resolve: onBusy } = Promise.withResolvers<void>()
   const slowly = async ({ tags, sequence }: LogEvent): Promise<void> => {
     if (sequence <= keys.length) {
       await new Promise<void>((end) => running.set(tags[0]!, end).size === keys.length && onBusy())

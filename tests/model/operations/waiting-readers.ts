@@ -64,8 +64,7 @@ function startReader(world: World, question: Question): Promise<Resume<LogEvent[
 function untilWaiting<Result>(
   work: (wait: () => Promise<void>) => Promise<Result>,
 ): Promise<Resume<Result>> {
-  let goOn!: () => void
-  const waiting = new Promise<void>((resolve) => (goOn = resolve))
+  const { promise: waiting, resolve: goOn } = Promise.withResolvers<void>()
   return new Promise((resolve, reject) => {
     const resume = (): Promise<Result> => {
       goOn()

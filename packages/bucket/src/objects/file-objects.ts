@@ -173,14 +173,12 @@ export class FileObjects implements ObjectStore {
     const late = () => unavailable(this.url, 'its file system does not answer')
     if (this.#overdueCalls >= overdueCallsMax) throw late()
     const running = this.#inOwnDirectory(work)
-    let giveUp!: () => void
-    const overdue = new Promise<never>((_, reject) => {
-      giveUp = () => {
-        this.#overdueCalls++
-        void running.catch(() => undefined).then(() => this.#overdueCalls--)
-        reject(late())
-      }
-    })
+    const { promise: overdue, reject } = Promise.withResolvers<never>()
+    const giveUp = (): void => {
+      this.#overdueCalls++
+      void running.catch(() => undefined).then(() => this.#overdueCalls--)
+      reject(late())
+    }
     const timer = setTimeout(giveUp, deadlineMs).unref()
     signal?.addEventListener('abort', giveUp)
     try {

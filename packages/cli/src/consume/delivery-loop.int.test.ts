@@ -66,8 +66,7 @@ test('an unanswered ack is an error only if the loop ends, because nothing resen
 
 test('an interrupted last attempt becomes a dead letter, after the other handlers have finished', async () => {
   await log.append('jobs', ['one', 'two'])
-  let finish!: () => void
-  const finished = new Promise<void>((resolve) => (finish = resolve))
+  const { promise: finished, resolve: finish } = Promise.withResolvers<void>()
   await run(async ({ event, ack }) => {
     if (event.sequence === 1) return finished.then(ack)
     setImmediate(finish)

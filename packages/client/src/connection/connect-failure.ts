@@ -75,8 +75,7 @@ function withoutFrame(details: string): string {
   return reason
     .replace(/^Error: /, '')
     .replace(/\s*\(\d{4}-[\dT:.-]+Z\)$/, '')
-    // Newer versions of Node.js add advice about the machine's own certificates, which does not
-    // apply here.
+    // Node.js adds advice about the machine's own certificates, which does not apply here.
     .replace(/; if the root CA is installed locally.*$/, '')
     .trim()
 }

@@ -160,11 +160,9 @@ class Load {
   /** True if the server ends a read when its request ends. */
   endsReads = false
   #streamsMax: number | undefined
-  #onHeard: () => void = () => undefined
+  readonly #hearing = Promise.withResolvers<void>()
   /** Resolves once the server has told its limits, or did not do so in time. */
-  readonly heard = new Promise<void>((resolve) => {
-    this.#onHeard = resolve
-  })
+  readonly heard = this.#hearing.promise
 
   get isHeard(): boolean {
     return this.#streamsMax !== undefined
@@ -181,7 +179,7 @@ class Load {
     if (calls === undefined && this.isHeard) return
     // Leaves a quarter of the calls for short ones and for the stream of appends.
     this.#streamsMax = Math.max(Math.floor((Number(calls ?? callsDefault) * 3) / 4), 1)
-    this.#onHeard()
+    this.#hearing.resolve()
   }
 }
 

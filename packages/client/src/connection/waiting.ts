@@ -20,10 +20,7 @@ export async function before<Value>(
   signal?: AbortSignalLike,
 ): Promise<Value | undefined> {
   const { clock, nowMs } = connection.options
-  let wake!: (nothing: undefined) => void
-  const interrupted = new Promise<undefined>((resolve) => {
-    wake = resolve
-  })
+  const { promise: interrupted, resolve: wake } = Promise.withResolvers<undefined>()
   const onEnd = (): void => {
     wake(undefined)
   }

@@ -136,8 +136,7 @@ describe('a linearizable read', () => {
     await tail.next()
     const { store } = leader
     const apply = store.apply.bind(store)
-    let release!: () => void
-    const released = new Promise<void>((resolve) => (release = resolve))
+    const { promise: released, resolve: release } = Promise.withResolvers<void>()
     store.apply = async (...applied) => {
       await released
       return apply(...applied)

@@ -126,15 +126,14 @@ function unhealthyMembers(
   members: readonly ClusterMember[],
   { member: asked, role, hearsLeader, problem }: ClusterMemberStatus['replica'],
 ): string[] {
-  const names = new Map<string | undefined, string[]>()
-  for (const { member, health, reason, suspected } of members) {
+  const unreported = members.filter(({ member, health, reason, suspected }) => {
     // `writableSentence` has already reported this member's own problem.
     const lacksLeader = role !== 'leader' && !hearsLeader
     const isReported = member === asked && lacksLeader && reason === problem
-    if (health !== 'unhealthy' || suspected || isReported) continue
-    names.set(reason, [...(names.get(reason) ?? []), member])
-  }
-  return [...names].map(([reason, unhealthy]) => {
+    return health === 'unhealthy' && !suspected && !isReported
+  })
+  return [...Map.groupBy(unreported, ({ reason }) => reason)].map(([reason, group]) => {
+    const unhealthy = group.map(({ member }) => member)
     const why = reason === undefined ? '' : `: ${reason}`
     return `${unhealthy.join(', ')} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy${why}.`
   })

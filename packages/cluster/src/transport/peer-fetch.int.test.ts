@@ -5,12 +5,6 @@ import { TestPeer } from '../../tests-support/peers.js'
 
 const request = Buffer.from('everything')
 
-async function all(chunks: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> {
-  const found: Uint8Array[] = []
-  for await (const chunk of chunks) found.push(chunk)
-  return found
-}
-
 const failure = (code: string, message = '') =>
   expect.objectContaining({ code, message: expect.stringContaining(message) as string }) as Error
 
@@ -22,7 +16,7 @@ describe('bulk data', () => {
       yield Buffer.from(`${from.member} asked for ${Buffer.from(asked).toString()}`)
       for (let index = 0; index < 100; index++) yield Buffer.alloc(100_000, index)
     })
-    const chunks = await all(a.transport.fetch('b', request))
+    const chunks = await Array.fromAsync(a.transport.fetch('b', request))
     expect(Buffer.from(chunks[0]!).toString()).toBe('a asked for everything')
     expect(chunks.slice(1).map((chunk) => [chunk.length, chunk[0]])).toEqual(
       Array.from({ length: 100 }, (_, index) => [100_000, index]),
@@ -36,7 +30,7 @@ describe('bulk data', () => {
       yield Buffer.from('some')
       throw new GoetheError('GOETHE_CORRUPT', 'the store is damaged')
     })
-    await expect(all(a.transport.fetch('b', request))).rejects.toThrow(
+    await expect(Array.fromAsync(a.transport.fetch('b', request))).rejects.toThrow(
       failure('GOETHE_CORRUPT', 'Member b says: the store is damaged'),
     )
   })
@@ -122,7 +116,7 @@ describe('bulk data', () => {
       })
     })
     const stopping = new AbortController()
-    const fetched = all(a.transport.fetch('b', request, stopping.signal))
+    const fetched = Array.fromAsync(a.transport.fetch('b', request, stopping.signal))
     await asked
     stopping.abort()
     await expect(fetched).rejects.toThrow(failure('GOETHE_ABORTED'))
@@ -148,7 +142,7 @@ describe('bulk data', () => {
   test('is refused if too many fetches run, or if there is no handler', async () => {
     await using peers = await peerPair({ limits: { fetchesMax: 1 } })
     const { a, b } = peers
-    await expect(all(a.transport.fetch('b', request))).rejects.toThrow(
+    await expect(Array.fromAsync(a.transport.fetch('b', request))).rejects.toThrow(
       failure('GOETHE_UNAVAILABLE', 'serves no bulk data'),
     )
     b.transport.onFetch(async function* () {
@@ -156,7 +150,9 @@ describe('bulk data', () => {
     })
     const first = a.transport.fetch('b', request)[Symbol.asyncIterator]()
     await first.next()
-    await expect(all(a.transport.fetch('b', request))).rejects.toThrow(failure('GOETHE_LIMIT'))
+    await expect(Array.fromAsync(a.transport.fetch('b', request))).rejects.toThrow(
+      failure('GOETHE_LIMIT'),
+    )
     await first.return?.()
   })
 
@@ -172,7 +168,7 @@ describe('bulk data', () => {
         yield Buffer.of()
       })
     })
-    const fetched = all(a.transport.fetch('b', request))
+    const fetched = Array.fromAsync(a.transport.fetch('b', request))
     await asked
     proxy.freeze()
     await expect(fetched).rejects.toThrow(failure('GOETHE_UNAVAILABLE', 'sent nothing'))

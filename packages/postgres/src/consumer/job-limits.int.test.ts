@@ -190,8 +190,7 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     const { log, clock, schema } = await twoProcesses()
     const limit = { name: 'api', count: 1, perMs: 1000 }
     const closing = log.consumer('paid', 'worker', { limit, priority: 1 })
-    let finish!: () => void
-    const job = new Promise<void>((resolve) => (finish = resolve))
+    const { promise: job, resolve: finish } = Promise.withResolvers<void>()
     const running = closing.run(() => job, { concurrency: 3 })
     await untilWanted(schema, 2)
     await closing.close()

@@ -145,8 +145,7 @@ describe.skipIf(!hasPostgres)('workers that wait for events', () => {
     await untilRests(1)
     const otherPool = faultyPool(database.pool)
     const other = await database.open({ schema, clock }, otherPool)
-    let resume!: () => void
-    const resumed = new Promise<void>((resolve) => (resume = resolve))
+    const { promise: resumed, resolve: resume } = Promise.withResolvers<void>()
     await new Promise<void>((resolve) => {
       pool.intercept = (text, run) => {
         if (text.includes('.news(')) resolve()

@@ -31,8 +31,8 @@ export class SpareConnection {
   /** Waits for the earlier callers. Rejects if the login fails, or if the caller has no use for the connection by then. */
   async connect(isWanted: () => boolean): Promise<PostgresConnection> {
     const earlier = this.#released
-    let onRelease!: () => void
-    this.#released = new Promise((resolve) => (onRelease = resolve))
+    const { promise: released, resolve: onRelease } = Promise.withResolvers<void>()
+    this.#released = released
     this.#callers++
     const release = (destroy = false): void => {
       if (--this.#callers === 0 || destroy) this.#close()

@@ -93,13 +93,11 @@ function isRarelyNeeded({ right, kind, name }: MissingRight): boolean {
 
 /** Such as "delete on the tables calls, changes; usage on the sequence numbers". */
 function textOf(rights: readonly MissingRight[]): string {
-  const groups = new Map<string, string[]>()
-  for (const { right, kind, name } of rights) {
-    const group = `${right} on the ${kind}`
-    groups.set(group, [...(groups.get(group) ?? []), name])
-  }
-  return [...groups]
-    .map(([group, names]) => `${group}${names.length > 1 ? 's' : ''} ${listOf(names)}`)
+  return [...Map.groupBy(rights, ({ right, kind }) => `${right} on the ${kind}`)]
+    .map(
+      ([group, all]) =>
+        `${group}${all.length > 1 ? 's' : ''} ${listOf(all.map(({ name }) => name))}`,
+    )
     .join('; ')
 }
 

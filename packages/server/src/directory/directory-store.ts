@@ -40,7 +40,7 @@ export class DirectoryStore implements LogStore {
   readonly #options: DirectoryStoreOptions
   readonly #isReplica: boolean
   readonly #ending = new AbortController()
-  #onFenced!: (reason: GoetheError) => void
+  readonly #fencing = Promise.withResolvers<GoetheError>()
   #isFenced = false
   #hasBucketFailed = false
   #current: EventLog | undefined
@@ -52,7 +52,7 @@ export class DirectoryStore implements LogStore {
 
   private constructor(options: DirectoryStoreOptions, opened: EventLog) {
     this.#options = options
-    this.fenced = new Promise((resolve) => (this.#onFenced = resolve))
+    this.fenced = this.#fencing.promise
     this.#isReplica = opened.bucket?.status().role === 'replica'
     this.#use(opened)
     this.log = new ReopenableLog({
@@ -188,7 +188,7 @@ export class DirectoryStore implements LogStore {
       { error },
       'Another writer has the bucket: this server takes no more writes',
     )
-    this.#onFenced(error)
+    this.#fencing.resolve(error)
   }
 
   #hasBucketStopped(): boolean {

@@ -47,11 +47,10 @@ export class DatabaseWatch {
   /** Waits for work in the database, but only until a check fails. It ignores an error of the work. */
   async whileUsable(work: () => Promise<void>): Promise<void> {
     if (this.state.type === 'failed') return
-    let end!: () => void
-    await new Promise<void>((resolve) => {
-      this.#onFailure.add((end = resolve))
-      work().then(end, end)
-    })
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>()
+    this.#onFailure.add(end)
+    work().then(end, end)
+    await ended
     this.#onFailure.delete(end)
   }
 

@@ -15,8 +15,7 @@ export function startWait<Value = void>(
   signal?: AbortSignalLike,
   kind?: 'background',
 ): Wait<Value> {
-  let resolve!: Wait<Value>['end']
-  const ended = new Promise<Value | undefined>((given) => (resolve = given))
+  const { promise: ended, resolve } = Promise.withResolvers<Value | undefined>()
   if (signal?.aborted) {
     resolve(undefined)
     return { ended, end: resolve }

@@ -11,8 +11,7 @@ test('the events that pass slow handlers leave nothing in memory', async () => {
   const [slowCount, lastSequence] = [100, 10_000]
   const heaps: number[] = []
   let sequence = 0
-  let finish!: () => void
-  const slow = new Promise<void>((resolve) => (finish = resolve))
+  const { promise: slow, resolve: finish } = Promise.withResolvers<void>()
   async function next(): Promise<IteratorResult<Delivery, undefined>> {
     if (++sequence === 1 || sequence === lastSequence) {
       collect()

@@ -270,10 +270,7 @@ export class CursorShell implements CursorApi {
 
   /** Makes later changes wait until the returned function is called. */
   #takeTurn(): () => void {
-    let end: () => void
-    const turn = new Promise<void>((resolve) => {
-      end = resolve
-    })
+    const { promise: turn, resolve: end } = Promise.withResolvers<void>()
     this.#turn = turn
     return () => {
       if (this.#turn === turn) this.#turn = undefined

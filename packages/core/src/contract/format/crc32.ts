@@ -6,7 +6,9 @@ import { foldedBytesMin, foldedCrc32 } from './folded-crc32.js'
  */
 type Crc32 = (bytes: Uint8Array, seed?: number) => number
 
-declare const process: { getBuiltinModule?(id: 'node:zlib'): { crc32?: Crc32 } | undefined } | undefined
+declare const process:
+  | { getBuiltinModule?(id: 'node:zlib'): { crc32?: Crc32 } | undefined }
+  | undefined
 
 /** The portable implementation: eight tables, eight bytes a step (Kounavis and Berry, 2005). */
 export function tableCrc32(): (

@@ -95,8 +95,7 @@ describe('a write that fails', () => {
 
   it('that hangs lets reads go on and holds later appends back', async () => {
     const { level, log } = await openLog()
-    let release!: () => void
-    const released = new Promise<void>((resolve) => (release = resolve))
+    const { promise: released, resolve: release } = Promise.withResolvers<void>()
     level.faults.write = async (operations, write) => {
       await released
       await write(operations)
