@@ -4,7 +4,7 @@ import { recorded } from './lists.js'
 
 const withoutComments = (sql: string) => sql.replaceAll(/--.*/g, '').replaceAll(/\s+/g, ' ')
 const versionOf = (sql: string) =>
-  Number(/schema_version\(\) returns .* select (\d+)/.exec(sql)![1])
+  Number(/schema_version\(\) returns .*? select (\d+)/.exec(withoutComments(sql))![1])
 
 test('SQL that differs from that of the last release has a higher version', () => {
   const released = recorded('postgres-schema.sql', schemaSql())
