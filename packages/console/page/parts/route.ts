@@ -56,3 +56,7 @@ export function replaceQuery(changes: Readonly<Record<string, string | undefined
   const hash = linkTo(route.value.parts, { ...route.value.query, ...changes })
   location.replace(new URL(hash, location.href))
 }
+
+export function linkToRun(topic: string, id: string): string {
+  return linkTo(['workflows', id], { topic })
+}

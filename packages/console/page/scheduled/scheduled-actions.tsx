@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { openDialog } from '../parts/dialog.js'
+import { linkToRun } from '../parts/route.js'
 import { may } from '../server/rights.js'
-import { linkToRun } from '../workflows/journals.js'
 import { RemoveDialog } from './remove-dialog.js'
 import { RunDialog } from './run-dialog.js'
 import { runTimerOf } from './run-timer.js'

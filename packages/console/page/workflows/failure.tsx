@@ -1,7 +1,7 @@
 /** Why a run has failed, and what it did afterwards. */
 import type { RunDescription, StoredError, UndoCause } from '@goethe/workflows'
 import type { JSX } from 'preact'
-import { linkToRun } from './journals.js'
+import { linkToRun } from '../parts/route.js'
 import { errorLines, errorText } from './run-parts.js'
 
 export function ErrorChain({

@@ -2,7 +2,7 @@
 import type { WorkflowRuns } from '@goethe/workflows'
 import { useEffect } from 'preact/hooks'
 import type { Outcome } from '../parts/outcome.js'
-import { linkTo, route } from '../parts/route.js'
+import { route } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { outcomeForWorkers } from '../parts/worker-outcome.js'
 import { type CursorList } from '../server/cursors.js'
@@ -54,10 +54,6 @@ async function findJournals(options: RequestOptions): Promise<void> {
 /** The journal that the address names, or else the first one. */
 export function chosenJournal(): string {
   return route.value.query['topic'] ?? journals.value?.[0] ?? defaultJournal
-}
-
-export function linkToRun(topic: string, id: string): string {
-  return linkTo(['workflows', id], { topic })
 }
 
 /** The outcome of an action after which a worker must continue runs. */

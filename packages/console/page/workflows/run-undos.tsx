@@ -1,6 +1,6 @@
 import type { RunUndo } from '@goethe/workflows'
 import type { JSX } from 'preact'
-import { linkToRun } from './journals.js'
+import { linkToRun } from '../parts/route.js'
 import { StateBadge } from './run-parts.js'
 
 /** What a run owes, and what it has undone. */
