@@ -55,7 +55,6 @@ test('shows, checks and purges the bucket of a stopped log', async () => {
     (await goethe('bucket', 'check', bucket, '--within', join(root, 'missing'))).stderr,
   ).toContain('Pass --within')
   expect(await json('doctor', '--bucket', bucket)).toMatchObject([
-    {},
     { what: 'bucket', state: 'good' },
   ])
 })
