@@ -1,8 +1,8 @@
 /**
  * Runs once before the tests in CI, which start more than a hundred servers. Half of a start is the
- * compilation of JavaScript, and Node.js 20 can cache that only for scripts. So this joins the built
- * modules into one script, and lets one server fill the cache. The tests of the command line run the
- * modules themselves.
+ * compilation of JavaScript, and the compile cache of Node.js saves only half as much as the cache of a
+ * script. So this joins the built modules into one script, and lets one server fill its cache. The tests
+ * of the command line run the modules themselves.
  */
 import { existsSync } from 'node:fs'
 import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
