@@ -10,7 +10,7 @@ import {
   copyTemplate,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
-import { buildMain, installExample, installMs } from './tests-support/own-project.js'
+import { installExample, installMs } from './tests-support/own-project.js'
 
 describe.skipIf(!hasPostgres)('an order in one transaction', () => {
   let cwd: string
@@ -19,7 +19,6 @@ describe.skipIf(!hasPostgres)('an order in one transaction', () => {
     const folder = await tempFolder()
     cwd = folder.path
     await installExample('orms', cwd)
-    await buildMain(cwd)
     return () => folder[Symbol.asyncDispose]()
   }, installMs)
 
@@ -39,7 +38,7 @@ describe.skipIf(!hasPostgres)('an order in one transaction', () => {
       await other.query('create table stock as select $1::text as item, 5 as count', [item])
 
       const env = { ...process.env, DATABASE_URL: server.address }
-      const program = spawn(process.execPath, ['main.mjs', library], { cwd, env })
+      const program = spawn(process.execPath, ['main.ts', library], { cwd, env })
       onTestFinished(() => void program.kill('SIGKILL'))
       let errors = ''
       program.stderr.on('data', (text) => (errors += text))

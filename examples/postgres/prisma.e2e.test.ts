@@ -9,7 +9,7 @@ import {
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
 import { run } from '../../scripts/support/run.mjs'
-import { buildMain, installExample, installMs } from './tests-support/own-project.js'
+import { installExample, installMs } from './tests-support/own-project.js'
 
 const example = join(import.meta.dirname, 'prisma')
 
@@ -21,14 +21,13 @@ test.skipIf(!hasPostgres)(
     const cwd = folder.path
     await installExample('prisma', cwd)
     await generateClient(cwd)
-    await buildMain(cwd)
 
     await using server = await PostgresServer.start()
     const pool = new Pool({ connectionString: server.address })
     await pool.query(readFileSync(join(import.meta.dirname, 'schema.sql'), 'utf8'))
     await pool.end()
     const env = { ...process.env, DATABASE_URL: server.address }
-    const printed = await run(process.execPath, ['main.mjs'], { cwd, env })
+    const printed = await run(process.execPath, ['main.ts'], { cwd, env })
 
     const announced = readFileSync(join(example, 'main.ts'), 'utf8').match(/(?<=\/\/=> ).*/g)
     expect(printed.trim().split('\n')).toEqual(announced)

@@ -4,9 +4,9 @@ import { MikroORM } from '@mikro-orm/postgresql'
 import { isGoetheError, openPostgresLog } from 'goethe/postgres'
 import { Sequelize } from 'sequelize'
 import { DataSource } from 'typeorm'
-import * as withMikroOrm from './with-mikro-orm.js'
-import * as withSequelize from './with-sequelize.js'
-import * as withTypeOrm from './with-typeorm.js'
+import * as withMikroOrm from './with-mikro-orm.ts'
+import * as withSequelize from './with-sequelize.ts'
+import * as withTypeOrm from './with-typeorm.ts'
 
 const url = process.env.DATABASE_URL!
 const log = await openPostgresLog(url)

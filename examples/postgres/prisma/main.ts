@@ -1,8 +1,8 @@
 import { PrismaPg } from '@prisma/adapter-pg'
 import { isGoetheError, openPostgresLog } from 'goethe/postgres'
 import { Pool } from 'pg'
-import { PrismaClient } from './generated/client.js'
-import { placeOrder } from './with-prisma.js'
+import { PrismaClient } from './generated/client.ts'
+import { placeOrder } from './with-prisma.ts'
 
 // Prisma and the log share one pool.
 const pool = new Pool({ connectionString: process.env.DATABASE_URL })

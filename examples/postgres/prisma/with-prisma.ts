@@ -1,5 +1,5 @@
 import { type PostgresLog, errorOfCommit } from 'goethe/postgres'
-import type { PrismaClient } from './generated/client.js'
+import type { PrismaClient } from './generated/client.ts'
 
 /** Takes an item from the stock, records the order and queues its mail: all three, or none. */
 export async function placeOrder(

@@ -1,7 +1,6 @@
-/** Installs and builds an example that has its own package.json, outside the workspace. */
+/** Installs an example that has its own package.json, outside the workspace. */
 import { cpSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { build } from 'esbuild'
 import { root, run } from '../../../scripts/support/run.mjs'
 
 /** The install depends on the registry. */
@@ -16,15 +15,4 @@ export async function installExample(name: string, cwd: string): Promise<void> {
   const options = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline']
   await run('npm', ['install', ...options], { cwd, env })
   symlinkSync(root, join(cwd, 'node_modules/goethe'), 'junction')
-}
-
-/** Turns main.ts into main.mjs. */
-export async function buildMain(cwd: string): Promise<void> {
-  await build({
-    entryPoints: [join(cwd, 'main.ts')],
-    outfile: join(cwd, 'main.mjs'),
-    bundle: true,
-    packages: 'external',
-    format: 'esm',
-  })
 }
