@@ -4,12 +4,12 @@ import { run } from '../support/run.mjs'
 import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
 const chromium = '/usr/bin/chromium'
-const bundlers = ['vite@8.4.6', 'esbuild@0.27.7']
+const bundlers = ['vite@8.4.6', 'esbuild@0.28.2']
 
 /** @param {string} folder */
 export async function checkBrowserLevel(folder) {
   await installDebian(['chromium'])
-  const packages = ['browser-level@3.0.0', 'events@3.3.0', 'playwright-core@1.65.1', ...bundlers]
+  const packages = ['browser-level@3.0.0', 'events@3.3.0', 'playwright-core@1.66.1', ...bundlers]
   const cwd = await newProject(folder, 'browser-level', packages)
   const page = '<!doctype html><script type="module" src="/main.js"></script>'
   copyPrograms(cwd, 'tabs.mjs')

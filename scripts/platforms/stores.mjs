@@ -16,8 +16,8 @@ const stores = {
 /** @param {string} folder */
 export async function checkStores(folder) {
   const packages = Object.entries(stores).map((entry) => entry.join('@'))
-  const types = ['@types/node@26.6.13', '@types/better-sqlite3@7', '@types/readable-stream@4']
-  const cwd = await newProject(folder, 'stores', [...packages, ...types, 'typescript@5.9.3'])
+  const types = ['@types/node@26.6.13', '@types/better-sqlite3@9', '@types/readable-stream@4']
+  const cwd = await newProject(folder, 'stores', [...packages, ...types, 'typescript@7.1.2'])
   await compileSqlite(join(cwd, 'node_modules/better-sqlite3'))
   copyPrograms(cwd, 'stores.mjs', 'store-types.ts')
   writeFiles(cwd, { 'recipe.mjs': recipe('docs/3-connect/stores.md', 'SqliteLevel') })

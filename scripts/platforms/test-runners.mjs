@@ -12,8 +12,8 @@ const timeoutMs = 60_000
 /** @param {string} folder */
 export async function checkVitest(folder) {
   const project = await newProject(folder, 'vitest', [
-    'vitest@4.1.12',
-    'jsdom@26.1.0',
+    'vitest@5.1.2',
+    'jsdom@31.3.0',
     ...libraries,
   ])
   const test = {

@@ -9,11 +9,11 @@ import { withServer } from '../smoke/server-process.mjs'
 import { startTemporaryPostgres } from '../programs/temporary-postgres.mjs'
 import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
-const workerd = 'workerd@1.20261211.1'
+const workerd = 'workerd@1.20270101.1'
 
 /** @param {string} folder */
 export async function checkWorkerd(folder) {
-  const project = await newProject(folder, 'workerd', [workerd, 'esbuild@0.27.7', 'pg@8.23.1'])
+  const project = await newProject(folder, 'workerd', [workerd, 'esbuild@0.28.2', 'pg@8.23.1'])
   writeFiles(project, { 'recipe.mjs': recipe('docs/reference/platforms.md', 'async fetch(') })
   copyPrograms(project, 'workerd-workflow.mjs')
   const postgres = await startTemporaryPostgres()

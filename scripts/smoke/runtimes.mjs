@@ -22,14 +22,14 @@ const pinned = {
       'sha512-2wuCl4uzDRyEcce91YcO/znzgCJPHNQ4tWp8tA24hreFW0jVlOwochNZ4ikPQ7rLFuh13ZpnWj766m3JcrVYhQ==',
   },
   'deno linux x64': {
-    spec: '@deno/linux-x64-glibc@2.9.6',
+    spec: '@deno/linux-x64-glibc@2.9.10',
     integrity:
-      'sha512-3md4TKLCuzsLDmfOoC5KN7NAZaxSVkMgm64vg6foD00JBADCpYS2/5QqXfzgnP5ZQz3iLP9vBQJtEgc116OAoQ==',
+      'sha512-Tb1+MxuGrPT3T7E+tiG0C9W/hbgakzvbkJHI9xPEWlmafODo8S+3FSHxpAQcrXG67/MCpTpB2TR6Lye1xT9S/w==',
   },
   'deno linux arm64': {
-    spec: '@deno/linux-arm64-glibc@2.9.6',
+    spec: '@deno/linux-arm64-glibc@2.9.10',
     integrity:
-      'sha512-poqhoH9B3nYloigEMPT5t8HY+wBeiuea1An5Q7fqgJzP0SYmWsoS/oUnWO/pEiA4ofzIBy1Elt/in58xKtxEoQ==',
+      'sha512-FVksZNspfenOxc2eOI8vq/ncg3mdcrh7/0MHU/rS5dCDmesVCgQJdiRoV6dVfvLAka1Qv0RYxG8ss3bLCEX1bQ==',
   },
 }
 
