@@ -17,7 +17,8 @@ export const parts = {
   async 'the first program of the README'() {
     const [, code] = /```ts\n(.*?)```/s.exec(fs.readFileSync(join(installed, 'README.md'), 'utf8'))
     fs.rmSync('my-log', { recursive: true, force: true })
-    assert.match(await outputOf(program(code)), /^\[ 'Faust', 'Egmont' \]\s+Faust\s+Faust\s*$/)
+    const printed = await outputOf(program(code))
+    assert.deepEqual(printed.trim().split(/\r?\n/), code.match(/(?<=\/\/=> ).*/g))
   },
 
   async 'a lock, and three kills'(data) {
