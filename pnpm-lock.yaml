@@ -382,9 +382,6 @@ importers:
 
   examples/ledger:
     dependencies:
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
       fastify:
         specifier: 5.12.10
         version: 5.12.10
@@ -526,9 +523,6 @@ importers:
       classic-level:
         specifier: 3.0.0
         version: 3.0.0
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
       fastify:
         specifier: 5.12.10
         version: 5.12.10
@@ -637,9 +631,6 @@ importers:
 
   examples/videos:
     dependencies:
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
       fastify:
         specifier: 5.12.10
         version: 5.12.10

@@ -1,5 +1,5 @@
 import { type StoredEventOf, fold } from 'goethe/core'
-import { type Deposit, type Ledger, type Payment, tagOf } from './events.js'
+import { type Deposit, type Ledger, type Payment, tagOf } from './events.ts'
 
 /** A rule does not allow the request. */
 export class Refused extends Error {}

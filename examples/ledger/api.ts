@@ -1,7 +1,7 @@
 import { type FastifyInstance, type FastifyRequest, fastify } from 'fastify'
 import { ZodError, prettifyError, z } from 'zod'
-import { Refused, UnknownAccount, availableOf, loadAccount } from './account.js'
-import { cancelOrder, captureHold, deposit, placeHold, placeOrder, transfer } from './commands.js'
+import { Refused, UnknownAccount, availableOf, loadAccount } from './account.ts'
+import { cancelOrder, captureHold, deposit, placeHold, placeOrder, transfer } from './commands.ts'
 import {
   Deposit,
   Hold,
@@ -12,9 +12,9 @@ import {
   Owner,
   Payment,
   Reference,
-} from './events.js'
-import { eraseOwner, openAccount, ownerOf } from './owners.js'
-import { statementOf } from './statement.js'
+} from './events.ts'
+import { eraseOwner, openAccount, ownerOf } from './owners.ts'
+import { statementOf } from './statement.ts'
 
 const KeyHeader = z.object({ 'idempotency-key': Id })
 const Page = z.object({

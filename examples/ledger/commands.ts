@@ -8,8 +8,8 @@ import {
   loadAccount,
   openHoldsOf,
   stateOf,
-} from './account.js'
-import type { Deposit, Hold, Ledger, Order, Payment, Reference } from './events.js'
+} from './account.ts'
+import type { Deposit, Hold, Ledger, Order, Payment, Reference } from './events.ts'
 
 export function deposit(log: Ledger, data: Deposit): Promise<void> {
   return once(log, 'deposit', data, () => ({ type: 'Deposited', data }))

@@ -8,10 +8,10 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
-import { createApi } from './api.js'
-import { withEvents } from './events.js'
-import { startStandingOrders } from './standing-orders.js'
-import { startWebhooks } from './webhooks.js'
+import { createApi } from './api.ts'
+import { withEvents } from './events.ts'
+import { startStandingOrders } from './standing-orders.ts'
+import { startWebhooks } from './webhooks.ts'
 import { failOnWarnings } from '../snippets/fail-on-warnings.js'
 
 failOnWarnings()

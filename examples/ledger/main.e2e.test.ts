@@ -19,7 +19,7 @@ test.for(['a directory', 'PostgreSQL'])(
     skip(place === 'PostgreSQL' && !hasPostgres)
     await using database = place === 'PostgreSQL' ? await PostgresServer.start() : undefined
     const cwd = await mkdtemp(join(tmpdir(), 'ledger-'))
-    const child = spawn(process.execPath, [fileURLToPath(new URL('start.mjs', import.meta.url))], {
+    const child = spawn(process.execPath, [fileURLToPath(new URL('main.ts', import.meta.url))], {
       cwd,
       env: {
         ...process.env,

@@ -3,11 +3,11 @@ import { type EventLogApi, openLog } from 'goethe'
 import { connect } from 'goethe/client'
 import { openPostgresLog } from 'goethe/postgres'
 import type { ServableLog } from 'goethe/server'
-import { createApi } from './api.js'
-import { mountConsole } from './console.js'
-import { withEvents } from './events.js'
-import { startStandingOrders } from './standing-orders.js'
-import { startWebhooks } from './webhooks.js'
+import { createApi } from './api.ts'
+import { mountConsole } from './console.ts'
+import { withEvents } from './events.ts'
+import { startStandingOrders } from './standing-orders.ts'
+import { startWebhooks } from './webhooks.ts'
 
 const { GOETHE_POSTGRES, GOETHE_SERVER, CONSOLE_PASSWORD, WEBHOOK_URL, PORT = '3000' } = process.env
 

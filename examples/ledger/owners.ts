@@ -1,6 +1,6 @@
 import { decide } from 'goethe/core'
-import { Refused, stateOf } from './account.js'
-import { type Ledger, type Owner, tagOf } from './events.js'
+import { Refused, stateOf } from './account.ts'
+import { type Ledger, type Owner, tagOf } from './events.ts'
 
 /** The key outlasts an erasure, so a late repetition does not bring the name back. */
 export async function openAccount(log: Ledger, owner: Owner, key: string): Promise<void> {

@@ -1,5 +1,5 @@
-import { payOrder } from './commands.js'
-import type { Ledger } from './events.js'
+import { payOrder } from './commands.ts'
+import type { Ledger } from './events.ts'
 
 /** Pays the standing orders that are due. An event can come twice, but each month has a key. */
 export function startStandingOrders(log: Ledger) {

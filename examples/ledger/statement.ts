@@ -1,5 +1,5 @@
-import { changeOf } from './account.js'
-import { type Ledger, bookings, tagOf } from './events.js'
+import { changeOf } from './account.ts'
+import { type Ledger, bookings, tagOf } from './events.ts'
 
 export interface Statement {
   lines: { type: string; time: Date; id: string; change: number }[]

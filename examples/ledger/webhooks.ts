@@ -1,5 +1,5 @@
 import { PermanentError } from 'goethe/core'
-import { type Ledger, bookings } from './events.js'
+import { type Ledger, bookings } from './events.ts'
 
 /** Posts events to `url`, at least once. The receiver knows a repetition by its key. */
 export function startWebhooks(log: Ledger, url: string) {

@@ -1,8 +1,8 @@
 import { type FastifyInstance, type FastifyRequest, fastify } from 'fastify'
 import { ZodError, prettifyError } from 'zod'
-import { Copies, Order, type ShopLog } from './events.js'
-import type { OrderTable } from './order-list.js'
-import { Refused, addCopies, cancel, pay, place } from './shop.js'
+import { Copies, Order, type ShopLog } from './events.ts'
+import type { OrderTable } from './order-list.ts'
+import { Refused, addCopies, cancel, pay, place } from './shop.ts'
 
 /** The HTTP API. The schemas of the events also check the requests. */
 export function createApi(log: ShopLog, table: OrderTable<unknown>): FastifyInstance {

@@ -1,5 +1,5 @@
 import { type LevelDatabase, type LevelTransaction, levelStore } from 'goethe/projections'
-import type { ListedOrder, OrderTable } from './order-list.js'
+import type { ListedOrder, OrderTable } from './order-list.ts'
 
 /** Stores the list of orders in LevelDB, or in memory for tests. */
 export function levelTable(

@@ -1,4 +1,4 @@
-import { type ShopLog, topic } from './events.js'
+import { type ShopLog, topic } from './events.ts'
 
 export interface Mail {
   to: string

@@ -15,7 +15,7 @@ import { failOnWarnings } from '../snippets/fail-on-warnings.js'
 
 failOnWarnings()
 
-const main = fileURLToPath(new URL('start.mjs', import.meta.url))
+const main = fileURLToPath(new URL('main.ts', import.meta.url))
 const customer = 'lotte@example.com'
 let folder: string
 

@@ -2,12 +2,12 @@ import { once } from 'node:events'
 import { connect } from 'goethe/client'
 import { openLog } from 'goethe'
 import { ClassicLevel } from 'classic-level'
-import { createApi } from './api.js'
-import { withEvents } from './events.js'
-import { levelTable } from './level-table.js'
-import { startMailer } from './mailer.js'
-import { type OrderTable, listOrders } from './order-list.js'
-import { postgresTable } from './postgres-table.js'
+import { createApi } from './api.ts'
+import { withEvents } from './events.ts'
+import { levelTable } from './level-table.ts'
+import { startMailer } from './mailer.ts'
+import { type OrderTable, listOrders } from './order-list.ts'
+import { postgresTable } from './postgres-table.ts'
 
 const { GOETHE_SERVER, DATABASE_URL, PORT = '3000' } = process.env
 

@@ -1,5 +1,5 @@
 import { Projection, type ProjectionStore } from 'goethe/projections'
-import { type Order, type ShopLog, topic } from './events.js'
+import { type Order, type ShopLog, topic } from './events.ts'
 
 /** An order as customers see it. */
 export interface ListedOrder extends Order {

@@ -1,6 +1,6 @@
 import { postgresStore } from 'goethe/projections'
 import { Pool, type PoolClient } from 'pg'
-import type { ListedOrder, OrderTable } from './order-list.js'
+import type { ListedOrder, OrderTable } from './order-list.ts'
 
 /** Stores the list of orders in PostgreSQL. */
 export function postgresTable(connectionString: string): OrderTable<PoolClient> {

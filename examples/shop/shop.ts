@@ -1,6 +1,6 @@
 // The commands of the shop, with its rules.
 import { type StoredEventOf, decide } from 'goethe/core'
-import { type Copies, type Order, type ShopLog, topic } from './events.js'
+import { type Copies, type Order, type ShopLog, topic } from './events.ts'
 
 /** Thrown when a rule does not allow a command. */
 export class Refused extends Error {}

@@ -1,8 +1,8 @@
 import { type FastifyInstance, fastify } from 'fastify'
 import { UnknownRunError } from 'goethe/workflows'
 import { ZodError, prettifyError } from 'zod'
-import { Video } from './events.js'
-import type { VideoFlows } from './video.js'
+import { Video } from './events.ts'
+import type { VideoFlows } from './video.ts'
 
 export function createApi(flows: VideoFlows): FastifyInstance {
   const app = fastify({ logger: { level: 'error' } })

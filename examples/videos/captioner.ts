@@ -1,8 +1,8 @@
 // Captions are jobs of a consumer, because only they have a rate limit and priorities.
 import { PermanentError } from 'goethe/core'
-import { type Video, type VideoLog, queueOf } from './events.js'
-import type { Services } from './services.js'
-import { type VideoFlows, callTimeoutMs } from './video.js'
+import { type Video, type VideoLog, queueOf } from './events.ts'
+import type { Services } from './services.ts'
+import { type VideoFlows, callTimeoutMs } from './video.ts'
 
 /** What the captioning API allows. It holds for both plans and all processes together. */
 export const limit = { name: 'captions', concurrency: 2, count: 10, perMs: 60_000 }

@@ -14,7 +14,7 @@ failOnWarnings()
 test('SIGTERM ends the program during a long step, which loses no attempt', async () => {
   const cwd = await mkdtemp(join(tmpdir(), 'videos-'))
   await using log = await openLog(join(cwd, 'videos-data'), { shared: true })
-  const child = spawn(process.execPath, [fileURLToPath(new URL('start.mjs', import.meta.url))], {
+  const child = spawn(process.execPath, [fileURLToPath(new URL('main.ts', import.meta.url))], {
     cwd,
     env: { ...process.env, PORT: '0', GOETHE_SERVER: '', STOP_TIMEOUT_MS: '1' },
     stdio: ['ignore', 'pipe', 'pipe'],

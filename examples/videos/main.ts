@@ -1,11 +1,11 @@
 import { once } from 'node:events'
 import { openLog } from 'goethe'
 import { connect } from 'goethe/client'
-import { createApi } from './api.js'
-import { startCaptioner } from './captioner.js'
-import { Video, queueOf, withEvents } from './events.js'
-import { simulatedServices as services } from './services.js'
-import { videoFlows } from './video.js'
+import { createApi } from './api.ts'
+import { startCaptioner } from './captioner.ts'
+import { Video, queueOf, withEvents } from './events.ts'
+import { simulatedServices as services } from './services.ts'
+import { videoFlows } from './video.ts'
 
 const { GOETHE_SERVER, PORT = '3000', STOP_TIMEOUT_MS = '5000' } = process.env
 

@@ -1,7 +1,7 @@
 // The way of a video, as one function. The log stores each outcome, so it survives crashes.
 import { type Run, type Step, workflows } from 'goethe/workflows'
-import { type Video, type VideoLog, queueOf, tagsOf } from './events.js'
-import type { Services } from './services.js'
+import { type Video, type VideoLog, queueOf, tagsOf } from './events.ts'
+import type { Services } from './services.ts'
 
 export const callTimeoutMs = 30_000
 export const captionsTimeoutMs = 3_600_000

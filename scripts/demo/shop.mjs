@@ -7,4 +7,4 @@ const { setUp } = await import('../build/set-up.mjs')
 const reports = await setUp()
 if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
 
-await import('../../examples/shop/start.mjs')
+await import('../../examples/shop/main.ts')

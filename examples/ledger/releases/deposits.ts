@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { Deposit } from '../events.js'
+import { Deposit } from '../events.ts'
 
 /** Version 2 of `Deposited`. It is a version, so that code without currencies can never take dollars for euros. */
 export const DepositWithCurrency = Deposit.extend({ currency: z.enum(['EUR']).default('EUR') })

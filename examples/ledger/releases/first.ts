@@ -1,9 +1,9 @@
 import type { BasicLogApi } from 'goethe/core'
 import { Projection, postgresStore } from 'goethe/projections'
 import { versions, withSchemas } from 'goethe/schemas'
-import { Deposit, schemas } from '../events.js'
-import { DepositWithCurrency, inEuros } from './deposits.js'
-import { type Settings, startService } from './service.js'
+import { Deposit, schemas } from '../events.ts'
+import { DepositWithCurrency, inEuros } from './deposits.ts'
+import { type Settings, startService } from './service.ts'
 
 /** The first release reads both versions of a deposit, and writes version 1. Its read model can return. */
 export function startFirst(stored: BasicLogApi, settings: Settings) {

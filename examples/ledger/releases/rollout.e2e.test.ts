@@ -11,8 +11,8 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../../packages/postgres/tests-support/postgres-server.js'
-import { startFirst } from './first.js'
-import { startSecond } from './second.js'
+import { startFirst } from './first.ts'
+import { startSecond } from './second.ts'
 
 type Service = Awaited<ReturnType<typeof startFirst>>
 

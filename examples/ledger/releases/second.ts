@@ -1,9 +1,9 @@
 import type { BasicLogApi } from 'goethe/core'
 import { Projection, postgresStore } from 'goethe/projections'
 import { versions, withSchemas } from 'goethe/schemas'
-import { Deposit, schemas } from '../events.js'
-import { DepositWithCurrency, inEuros } from './deposits.js'
-import { type Settings, startService } from './service.js'
+import { Deposit, schemas } from '../events.ts'
+import { DepositWithCurrency, inEuros } from './deposits.ts'
+import { type Settings, startService } from './service.ts'
 
 /** The second release writes the version that the first one has prepared, and rebuilds the read model. */
 export function startSecond(stored: BasicLogApi, settings: Settings) {

@@ -1,8 +1,8 @@
 import type { Projection } from 'goethe/projections'
 import type { Pool, PoolClient } from 'pg'
-import { createApi } from '../api.js'
-import { type Ledger, OfAccount } from '../events.js'
-import { startWebhooks } from '../webhooks.js'
+import { createApi } from '../api.ts'
+import { type Ledger, OfAccount } from '../events.ts'
+import { startWebhooks } from '../webhooks.ts'
 
 export interface Settings {
   /** The database of the read model. */
