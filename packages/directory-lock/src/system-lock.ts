@@ -2,7 +2,7 @@
  * The lock of the operating system on an open file: F_OFD_SETLK on Linux, flock on macOS,
  * LockFileEx on Windows. Node.js offers none of them, so a native addon takes the lock.
  */
-import { isAbsolute } from 'node:path'
+import { dirname, isAbsolute } from 'node:path'
 
 export interface SystemLock {
   /** Returns false if another open file has the lock. */
@@ -79,9 +79,19 @@ function loadAddon(): Addon {
     typeof __filename === 'string' && isAbsolute(__filename) ? __filename : import.meta.url
   // The addon's own loader finds nothing on Alpine, although the addon for Linux runs there too.
   const target = `${process.platform}-${process.arch}`
-  const path = `fs-native-extensions/prebuilds/${target}/fs-native-extensions.node`
   // webpack would rewrite an imported `createRequire`.
-  return process.getBuiltinModule('node:module').createRequire(here)(path) as Addon
+  const load = process.getBuiltinModule('node:module').createRequire(here)
+  return load(`${addonFolder(load)}/prebuilds/${target}/fs-native-extensions.node`) as Addon
+}
+
+/** The package does not export its binaries, so this finds them by its manifest. */
+function addonFolder(load: NodeJS.Require): string {
+  try {
+    return dirname(load.resolve('fs-native-extensions/package'))
+  } catch {
+    // The standalone output of Next.js has the binaries without the manifest.
+    return 'fs-native-extensions'
+  }
 }
 
 /** Core depends on this package, so this cannot call the function of that name in core's warn.ts. */
