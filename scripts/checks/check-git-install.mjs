@@ -27,8 +27,9 @@ export async function checkGitInstall() {
     await runTool('typescript/bin/tsc', ['-p', 'tsconfig.nodenext.json'], { cwd: folder })
     await run(process.execPath, ['out/program.js'], { cwd: folder })
     await run(process.execPath, ['out/wrapped-all.js'], { cwd: folder })
-    // `module: commonjs` implies a resolution that ignores the `exports` of a package.
-    const commonJs = ['--module', 'commonjs', '--target', 'es2022', '--strict', '--skipLibCheck']
+    // Before TypeScript 6, `module: commonjs` implies this resolution, which ignores the `exports` of a package.
+    const resolution = ['--moduleResolution', 'node10', '--ignoreDeprecations', '6.0']
+    const commonJs = ['--module', 'commonjs', ...resolution, '--types', 'node', '--skipLibCheck']
     await runTool('typescript/bin/tsc', [...commonJs, '--outDir', 'out', 'required.cts'], {
       cwd: folder,
     })
