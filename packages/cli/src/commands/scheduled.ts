@@ -102,8 +102,7 @@ async function list(
     return
   }
   const { key, limit = rowsDefault } = options
-  const events: WaitingEvent[] = []
-  for await (const event of waiting(log, topics, { key, limit: limit + 1 })) events.push(event)
+  const events = await Array.fromAsync(waiting(log, topics, { key, limit: limit + 1 }))
   if (events.length === 0) return notes.line('no scheduled events')
   await output.lines(await tableLines(events.slice(0, limit), columns, output.colors))
   if (events.length > limit)

@@ -32,8 +32,7 @@ export async function list(shell: Shell, runs: WorkflowRuns, options: ListOption
     return
   }
   const { state, owing, held, limit = rowsDefault } = options
-  const rows: RunStatus[] = []
-  for await (const run of listed(shell, runs, { ...options, limit: limit + 1 })) rows.push(run)
+  const rows = await Array.fromAsync(listed(shell, runs, { ...options, limit: limit + 1 }))
   if (rows.length === 0 && owing) return notes.line('no stopped runs that owe an undo')
   if (rows.length === 0 && held) return notes.line('no held runs')
   if (rows.length === 0) return notes.line(state === undefined ? 'no runs' : `no ${state} runs`)

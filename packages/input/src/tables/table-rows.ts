@@ -97,9 +97,7 @@ export class RowSplitter {
 /** Its group is a comment without its line end. */
 function commentPatternOf({ comment = [], delimiter, lineEnd }: AnySyntax): RegExp | undefined {
   if (comment.length === 0) return undefined
-  const prefixes = comment.map((prefix) =>
-    prefix.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`),
-  )
+  const prefixes = comment.map((prefix) => RegExp.escape(prefix))
   const indent = delimiter.includes(' ') ? '' : ' *'
   return new RegExp(`(?<=^|[\n${lineEnd}])(${indent}(?:${prefixes.join('|')})[^\n${lineEnd}]*)`)
 }

@@ -148,7 +148,7 @@ function patternOfToken(token: string, at: number, tokens: readonly string[]): s
   if (token === '%%') return '%'
   if (token.trim() === '') return String.raw`\s+`
   const [part, pattern] = directives[token] ?? []
-  if (part === undefined) return token.replace(/[\\^$.*+?()[\]{}|]/, String.raw`\$&`)
+  if (part === undefined) return RegExp.escape(token)
   // Numbers without a separator need their leading zeros: 2024111 could be in January or in November.
   const touchesNumber = [tokens[at - 1], tokens[at + 1]].some(isNumber)
   if (token === '%j' && touchesNumber) return String.raw`(?<${part}>\d{3})`
