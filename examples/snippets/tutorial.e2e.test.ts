@@ -4,7 +4,6 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { build } from 'esbuild'
 import { expect, onTestFinished, test } from 'vitest'
 import {
   PostgresServer,
@@ -29,7 +28,7 @@ test.skipIf(!hasPostgres)('it does the same on PostgreSQL', async () => {
 
 /** Runs two processes of the service, which take the page's requests in turns. */
 async function assertTutorial(openLog: string, env: object, logOptions: string[]): Promise<void> {
-  const program = await buildWith(openLog)
+  const program = copyWith(openLog)
   const cwd = mkdtempSync(join(tmpdir(), 'goethe-tutorial-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   const services = await Promise.all([start(program, cwd, env), start(program, cwd, env)])
@@ -48,24 +47,14 @@ async function assertTutorial(openLog: string, env: object, logOptions: string[]
   for (const { stop } of services) expect(await stop()).toEqual([0, null])
 }
 
-async function buildWith(openLog: string): Promise<string> {
+function copyWith(openLog: string): string {
   const folder = join(import.meta.dirname, 'dist', openLog.replace('.ts', ''))
   cpSync(join(import.meta.dirname, 'tutorial'), folder, {
     recursive: true,
     filter: (path) => !path.endsWith('.test.ts'),
   })
   cpSync(join(import.meta.dirname, 'tutorial', openLog), join(folder, 'open-log.ts'))
-  const outfile = join(folder, 'main.mjs')
-  await build({
-    entryPoints: [join(folder, 'main.ts')],
-    outfile,
-    bundle: true,
-    packages: 'external',
-    format: 'esm',
-    // The tsconfig.json of the workspace would resolve packages to their sources.
-    tsconfigRaw: {},
-  })
-  return outfile
+  return join(folder, 'main.ts')
 }
 
 async function start(program: string, cwd: string, env: object) {

@@ -1,7 +1,7 @@
 import { errorOfCommit } from 'goethe/postgres'
 import { expect, test } from 'vitest'
-import { emptyLog } from './empty-log.js'
-import { inTransaction } from './in-transaction.js'
+import { emptyLog } from './empty-log.ts'
+import { inTransaction } from './in-transaction.ts'
 
 test.each(['Faust', 'Egmont'])('a repeated order takes %s only once', async (item) => {
   const { database, log } = await emptyLog()

@@ -1,5 +1,5 @@
 import { type StoredEventOf, decide } from 'goethe/core'
-import type { Library, Loan } from './events.js'
+import type { Library, Loan } from './events.ts'
 
 export const loanMs = 14 * 86_400_000
 export class Refused extends Error {}

@@ -1,6 +1,6 @@
 import { Projection, levelStore } from 'goethe/projections'
 import { MemoryLevel } from 'memory-level'
-import type { Library } from './events.js'
+import type { Library } from './events.ts'
 
 export function countLoans(log: Library) {
   const store = levelStore(new MemoryLevel(), 'counts')

@@ -2,9 +2,9 @@ import { EventLog } from 'goethe/core'
 import { manualClock } from 'goethe/testing'
 import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
-import { giveBack, lend, loanMs } from './commands.js'
-import { withEvents } from './events.js'
-import { startMailer } from './mailer.js'
+import { giveBack, lend, loanMs } from './commands.ts'
+import { withEvents } from './events.ts'
+import { startMailer } from './mailer.ts'
 
 test('a member gets three books, and reminders for those that stay out', async () => {
   const clock = manualClock()

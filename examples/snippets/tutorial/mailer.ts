@@ -1,4 +1,4 @@
-import type { Library } from './events.js'
+import type { Library } from './events.ts'
 
 export function startMailer(log: Library, send: (text: string) => unknown) {
   const consumer = log.consumer('loans', 'mailer', { match: { types: ['Overdue'] } })

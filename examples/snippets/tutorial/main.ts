@@ -1,10 +1,10 @@
 import { once } from 'node:events'
 import { type IncomingMessage, type ServerResponse, createServer } from 'node:http'
-import { Refused, giveBack, lend } from './commands.js'
-import { countLoans } from './counts.js'
-import { withEvents } from './events.js'
-import { startMailer } from './mailer.js'
-import { open } from './open-log.js'
+import { Refused, giveBack, lend } from './commands.ts'
+import { countLoans } from './counts.ts'
+import { withEvents } from './events.ts'
+import { startMailer } from './mailer.ts'
+import { open } from './open-log.ts'
 
 const log = withEvents(await open())
 const mailer = startMailer(log, console.log)
