@@ -64,6 +64,9 @@ export function systemLock(): SystemLock {
   // Bun and Deno can load the addon, but crash when it calls functions of libuv that they lack. They get no
   // warning, because no installation would help.
   if ('bun' in process.versions || 'deno' in process.versions) return noLock
+  // The addon would end Node.js 20 with a segmentation fault, and npm only warns of an old version.
+  if (Number.parseInt(process.versions.node) < 26)
+    throw new Error(`Goethe needs Node.js 26 or newer, and this is ${process.versions.node}`)
   try {
     return new NativeLock(loadAddon())
   } catch (error) {
