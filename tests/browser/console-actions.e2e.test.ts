@@ -152,6 +152,22 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       await setRetention('bills', 2)
     })
 
+    test('a trim by time says that it takes dead letters along, and does so', async () => {
+      await log.append('faxes', numbers(2))
+      await fail('faxes', 'sender', 2)
+      await log.trim('faxes', { before: 'end' })
+      await open('topics/faxes', 'Trim')
+      await user.assertPreview('Remove events before', 'end', /^This removes no event.$/)
+      await user.assertPreview(
+        'Remove events before',
+        'now',
+        /In faxes\/dead-letters, it removes up to 2 events of 2.* count as lost/,
+      )
+      await user.confirm('Remove')
+      await expect.poll(async () => (await log.cursors({ topic: 'faxes' }))[0]!.lost).toBe(2)
+      expect((await log.describe('faxes/dead-letters')).count).toBe(0)
+    })
+
     test('a trim says which events a hold keeps, and removes no more than it has announced', async () => {
       await log.append(
         'held',

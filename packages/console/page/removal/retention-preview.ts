@@ -1,5 +1,5 @@
 /** Finds what a new retention would remove at once. */
-import { isSameRetention, letterRetention, letterTopicOf } from '@goethe/core/internal'
+import { followsSource, letterRetention, letterTopicOf } from '@goethe/core/internal'
 import type { Retention, TopicDescription } from '../server/answers.js'
 import { describeTopic } from '../server/describe-topic.js'
 import { logNow } from '../server/log-time.js'
@@ -29,7 +29,7 @@ export async function previewRetention(
     inherited && may('read', letterTopic) ? describeTopic(letterTopic, options) : undefined,
     logNow(options),
   ])
-  const follows = letters && isSameRetention(letters.retention, letterRetention(own?.retention))
+  const follows = letters && followsSource(letters.retention, own?.retention)
   return {
     own: own && (await removalBy(own, retention, now, options)),
     letters: follows ? await removalBy(letters, inherited!, now, options) : undefined,

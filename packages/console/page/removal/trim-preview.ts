@@ -1,5 +1,5 @@
 /** Finds where a trim would stop. */
-import { isTimePosition, textOfTime, trimPositionOfText } from '@goethe/core/internal'
+import { isTimePosition, letterTopicOf, textOfTime, trimPositionOfText } from '@goethe/core/internal'
 import { describeTopic } from '../server/describe-topic.js'
 import { firstEvent } from '../server/first-event.js'
 import { idText } from '../server/ids.js'
@@ -7,11 +7,23 @@ import { loadLastId } from '../server/last-id.js'
 import { logNow } from '../server/log-time.js'
 import { inLogOrderAfter } from '../server/places.js'
 import { type RequestOptions, ignoring } from '../server/request.js'
+import { may } from '../server/rights.js'
+import { previewLetters } from './letter-preview.js'
 import { type Removal, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
 
 export interface Trim extends Removal {
   /** True if events before the time stay, because they have arrived after a younger one. */
   readonly keepsOlder: boolean
+  /** Only for a trim by time that may take dead letters along. */
+  readonly letters?: TrimmedLetters | undefined
+}
+
+interface TrimmedLetters {
+  /** The request must name this time, because a trim by id leaves the dead letters. */
+  readonly before: string
+  readonly removals: readonly Removal[]
+  /** The dead-letter topic, if the user may not read it. */
+  readonly unreadable: string | undefined
 }
 
 /** Resolves with null if there is no such topic. */
@@ -28,10 +40,18 @@ export async function previewTrim(
     const end = given === 'end' ? Infinity : given
     return { ...(await removalOf(description, { end, now }, options)), keepsOlder: false }
   }
-  const end = await sequenceOfTime(topic, value, options)
-  const removal = await removalOf(description, { end, now }, options)
+  const past = notAhead(value, now)
+  const removals = await previewLetters(description, { time: past, now }, options)
+  const unreadable = may('read', letterTopicOf(topic)) ? undefined : letterTopicOf(topic)
+  const letters =
+    removals.length > 0 || unreadable !== undefined
+      ? { before: textOfTime(past), removals, unreadable }
+      : undefined
+  const time = letters ? past : value
+  const end = await sequenceOfTime(topic, time, options)
+  const removal = { letters, ...(await removalOf(description, { end, now }, options)) }
   if (removal.kept === undefined || removal.hold) return { ...removal, keepsOlder: false }
-  const older = { topic, until: textOfTime(value), from: inLogOrderAfter(removal.kept.id) }
+  const older = { topic, until: textOfTime(time), from: inLogOrderAfter(removal.kept.id) }
   // A server of the last release refuses this read, and has no such events.
   const found = await firstEvent(older, options).catch(ignoring('GOETHE_INVALID_ARGUMENT'))
   return { ...removal, keepsOlder: found !== undefined }
@@ -42,8 +62,13 @@ export async function fixedPosition(before: string, options: RequestOptions): Pr
   const [lastId, now] = await Promise.all([loadLastId(options), logNow(options)])
   const value = valueOf(before, now)
   if (typeof value === 'number') return before
-  if (value === 'end' || value > lastId) return idText(lastId + 1n)
-  return isTimePosition(before) ? textOfTime(value) : before
+  if (value !== 'end' && isTimePosition(before)) return textOfTime(notAhead(value, now))
+  return value === 'end' || value > lastId ? idText(lastId + 1n) : before
+}
+
+/** A time in the future would reach events that arrive after the preview. */
+function notAhead(time: bigint, now: bigint): bigint {
+  return time < now ? time : now
 }
 
 function valueOf(before: string, now: bigint): bigint | number | 'end' {

@@ -308,7 +308,8 @@ export interface EventLogApi extends RetryApi {
   /**
    * Removes a topic's events before an id, a sequence, or its first event that is not older than a time. It leaves events that the hold of a consumer, a
    * projection or a cursor keeps, and unhandled replays of dead letters. A trim that ends among damaged events stops
-   * before them, as `throughSequence` shows. Readers continue with the remaining events.
+   * before them, as `throughSequence` shows. Readers continue with the remaining events. A trim by time also removes the
+   * topic's older dead letters from `TOPIC/dead-letters`, unless you have set or lifted its retention. The result leaves them out.
    *
    * @example
    * // Permanently remove the events that are older than 30 days.

@@ -80,7 +80,7 @@ export function lostEventsWarning(consumer: string, topics: string, count: numbe
     'GOETHE_EVENTS_LOST',
     `Consumer '${consumer}' of ${describeTopics(topics)} has lost ${count} unfinished ${count === 1 ? 'event' : 'events'} ` +
       'to retention or a trim so far. The default hold ends after 14 days, and at a limit of bytes. For a hold without bounds, set { hold: true }, ' +
-      'pass --hold in a command, or call setHold(). Dead letters count too, if the retention of their topic removes them',
+      'pass --hold in a command, or call setHold(). Dead letters count too, if retention or a trim of their source removes them',
   )
 }
 

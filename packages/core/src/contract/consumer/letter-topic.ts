@@ -3,6 +3,7 @@ import type { Retention } from '../api/topic-api.js'
 import { contentHash } from '../format/content-hash.js'
 import { lettersEnd } from '../format/dead-letter-origin.js'
 import { isOwnTopic } from '../format/own-records.js'
+import { isSameRetention } from '../format/topic-record.js'
 import { nameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
 
@@ -22,4 +23,12 @@ export function letterRetention(source: Retention | null | undefined): Retention
   const { ageMs, bytes } = source ?? {}
   if (ageMs === undefined && bytes === undefined) return null
   return { ...(ageMs !== undefined && { ageMs }), ...(bytes !== undefined && { bytes }) }
+}
+
+/** False if somebody has set or lifted the retention of a `TOPIC/dead-letters`, so that the limits of its topic no longer apply. */
+export function followsSource(
+  letters: Retention | null | undefined,
+  source: Retention | null | undefined,
+): boolean {
+  return isSameRetention(letters ?? null, letterRetention(source))
 }

@@ -26,9 +26,12 @@ export async function storeRetention(
       isNew = !isSameRetention(retention, before)
       const [old, next] = [letterRetention(before), letterRetention(retention)]
       if (!isSameRetention(old, next)) {
-        const letters = letterTopicOf(topic)
-        const own = await retentionOf(context, letters)
-        if (own !== undefined && isSameRetention(own, old)) stored.set(letters, next)
+        // A consumer of dead letters makes dead letters too.
+        for (let letters = letterTopicOf(topic); ; letters = letterTopicOf(letters)) {
+          const own = await retentionOf(context, letters)
+          if (own === undefined || !isSameRetention(own, old)) break
+          stored.set(letters, next)
+        }
       }
       return operationsOf(context, stored)
     },
