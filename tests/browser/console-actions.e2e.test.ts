@@ -307,6 +307,43 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       await user.assertOutcome('problem', /^3 dead letters went back/)
     })
 
+    test('Retry all and Discard all reach the dead letters of each topic of a prefix or a list', async () => {
+      const consumers = { '*:part-': { prefix: 'part-' }, '*::left-1:left-2': ['left-1', 'left-2'] }
+      for (const topic of ['part-1', 'part-2', 'left-1', 'left-2']) await log.append(topic, 'bad')
+      for (const [name, topics] of Object.entries(consumers)) {
+        for (const [action, kind, outcome] of [
+          ['Retry', 'problem', /^2 dead letters went back. The work waits/],
+          ['Discard', 'success', /^Discarded 2 failed jobs/],
+        ] as const) {
+          let left = 2
+          for await (const { nack } of log.consumer(topics, 'spread', { maxAttempts: 1 })) {
+            await nack()
+            if (--left === 0) break
+          }
+          await open(`consumers/spread?of=${encodeURIComponent(name)}`)
+          await user.assertTexts('.counts .failed b').toEqual(['2'])
+          await user.button(`${action} all`).first().click()
+          await user.confirm(action)
+          await user.assertOutcome(kind, outcome)
+        }
+      }
+    })
+
+    test('the timeline of a tag has the dead letters of each topic of a prefix', async () => {
+      for (const topic of ['cart-1', 'cart-2', 'cart-3'])
+        await log.append(topic, { tags: ['ada'], payload: topic })
+      for await (const { event, ack, nack } of log.consumer({ prefix: 'cart-' }, 'packer')) {
+        await (event.topic === 'cart-3' ? ack() : nack({ error: 'No box', permanent: true }))
+        if (event.topic === 'cart-3') break
+      }
+      await open('topics/cart-1?tags=ada')
+      await user
+        .assertTexts('.events .preview')
+        .toEqual(['Dead letter packer: No box cart-1', 'cart-1'])
+      await open('topics/cart-3?tags=ada')
+      await user.assertTexts('.events .preview').toEqual(['cart-3'])
+    })
+
     test('the live view follows the first event of a topic, and redactions, trims and deletions', async () => {
       const assertRows = () => user.assertTexts('.events .preview')
       await open('topics/fresh')

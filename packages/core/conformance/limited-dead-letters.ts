@@ -161,7 +161,10 @@ function sparedTests({ test }: Suite): void {
   }
 }
 
-async function failJobs(log: EventLogApi, payloads: (string | { payload: string; type: string })[]): Promise<void> {
+async function failJobs(
+  log: EventLogApi,
+  payloads: (string | { payload: string; type: string })[],
+): Promise<void> {
   await log.append('s/1', payloads)
   await giveUp(log, 's/1', payloads.length)
 }

@@ -122,7 +122,8 @@ async function failureText(log: EventLogApi, cursor: CursorDescription): Promise
   const letter = await log.seek(topic, sequence)
   const error = letter && originOf(letter)?.error
   const reason = typeof error === 'string' ? ` Last error: ${error}` : ''
-  return escapeControls(`${consumer} has ${plural(failed, 'dead letter')} in ${topic}.${reason}`)
+  const place = isOverSeveral(cursor.topic) ? `, the last in ${topic}` : ` in ${topic}`
+  return escapeControls(`${consumer} has ${plural(failed, 'dead letter')}${place}.${reason}`)
 }
 
 /** A consumer of several topics has no sequence. */

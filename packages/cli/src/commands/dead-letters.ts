@@ -1,12 +1,17 @@
-import { type EventLogApi, GoetheError, type ReplayOptions } from '@goethe/core'
+import { ArgumentError, type EventLogApi, GoetheError, type ReplayOptions } from '@goethe/core'
 import { describeTopics, originOf, plural } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
-import { checkListedTopic } from '../arguments/named-topic.js'
+import { checkListedTopic, topicsOfText } from '../arguments/named-topic.js'
 import { parseCount } from '../arguments/quantity.js'
 import { formatTime } from '../arguments/time.js'
 import { confirm } from '../removal/confirm.js'
-import { type DeadLetter, waitingLetters } from '../consume/dead-letters.js'
+import {
+  type DeadLetter,
+  letterTopics,
+  replayLetters,
+  waitingLetters,
+} from '../consume/dead-letters.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withLog } from '../opening/open-log.js'
@@ -27,11 +32,18 @@ interface Options extends LogCommandOptions, MatchOptions {
   yes?: true
 }
 
+/** What the argument of the command stands for. */
+interface Selected {
+  readonly topic: string
+  readonly topics: readonly string[]
+  readonly isPrefix: boolean
+}
+
 export function deadLettersCommand(shell: Shell): Command {
   const command = withMatchOptions(
     logCommand('dead-letters', 'List dead letters, or retry or discard them.').argument(
       '<topic>',
-      'the dead-letter topic, such as mails/dead-letters',
+      "the dead-letter topic, such as mails/dead-letters, or 'prefix*' or '*'",
     ),
   )
     .option('-c, --consumer <name>', 'only the dead letters of this consumer')
@@ -50,16 +62,17 @@ export function deadLettersCommand(shell: Shell): Command {
     )
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (topic: string, options: Options) => {
-      await withLog(shell, options, { create: false }, (log) => {
+      await withLog(shell, options, { create: false }, async (log) => {
         if ((options.retry ?? options.discard) !== undefined)
           return settle(shell, log, topic, options)
-        return (options.replay ? replay : list)(shell, log, topic, options)
+        return (options.replay ? replay : list)(shell, log, await select(log, topic), options)
       })
     })
   return withManual(command, {
     details: [
       `A consumer turns an event into a dead letter when its last attempt fails. It goes to
-TOPIC/dead-letters, unless the consumer names another topic.
+TOPIC/dead-letters, unless the consumer names another topic. 'prefix*' stands for each
+TOPIC/dead-letters with that prefix, in the order of their names, and '*' for all of them.
 The list has those not yet retried or discarded, each with its original event, its
 consumer, its attempts and its last error. --json prints whole events, as goethe read does; these
 facts and the stack are in metadata.deadLetter.
@@ -74,6 +87,7 @@ other queries. --replay then prints the reason, and --retry fails with it.`,
     examples: [
       ['goethe dead-letters mails/dead-letters', 'list what failed, and why'],
       ['goethe dead-letters mails/dead-letters --replay', 'try all of it again'],
+      ["goethe dead-letters 'order-*' --replay -c biller", 'the same for a consumer of a prefix'],
       [
         'goethe dead-letters mails/dead-letters --replay --type Invoice --limit 1 --yes',
         'try one event first',
@@ -82,20 +96,31 @@ other queries. --replay then prints the reason, and --retry fails with it.`,
   })
 }
 
+async function select(log: EventLogApi, topic: string): Promise<Selected> {
+  const isPrefix = await isPrefixText(log, topic)
+  const topics = isPrefix ? await letterTopics(log, topic.slice(0, -1)) : [topic]
+  return { topic, topics, isPrefix }
+}
+
+async function isPrefixText(log: EventLogApi, text: string): Promise<boolean> {
+  return text === '*' || typeof (await topicsOfText(log, text)) !== 'string'
+}
+
 async function list(
   shell: Shell,
   log: EventLogApi,
-  topic: string,
+  { topic, topics, isPrefix }: Selected,
   options: Options,
 ): Promise<void> {
   const { output, notes, signal } = shell
   const selection = { ...selectionOf(options), signal }
-  const { letters, returned } = await waitingLetters(log, topic, selection)
-  if (letters.length === 0) await checkListedTopic(log, topic)
+  const { letters, returned } = await waitingLetters(log, topics, selection)
+  if (letters.length === 0 && !isPrefix) await checkListedTopic(log, topic)
   if (isJson(options, output)) {
     for (const { event } of letters) await output.json(eventFields(event, 'auto'))
   } else if (letters.length > 0) {
-    const [header, ...rows] = await tableLines(letters, columns, output.colors)
+    const shown = isPrefix ? [topicColumn, ...columns] : columns
+    const [header, ...rows] = await tableLines(letters, shown, output.colors)
     const lines = options.stacks
       ? rows.flatMap((row, at) => [row, ...stackLines(letters[at]!)])
       : rows
@@ -116,12 +141,12 @@ function stackLines({ origin: { stack } }: DeadLetter): string[] {
 async function replay(
   shell: Shell,
   log: EventLogApi,
-  topic: string,
+  { topic, topics, isPrefix }: Selected,
   options: Options,
 ): Promise<void> {
   const { output, notes, signal } = shell
   const selection = { ...selectionOf(options), signal }
-  const waiting = await ifAllowed(waitingLetters(log, topic, selection))
+  const waiting = await ifAllowed(waitingLetters(log, topics, selection))
   if (waiting === undefined) {
     const name = escapeControls(topic)
     await notes.line(`The number of events is unknown: you have no permission to read ${name}.`)
@@ -131,10 +156,10 @@ async function replay(
     const count = `${returned > 0 ? 'up to ' : ''}${plural(letters.length, 'event')}`
     await notes.line(`This gives ${count} back: ${countsOf(letters)}.`)
     await confirm(shell, `Have the consumers handle ${count} again?`, options)
-  } else {
+  } else if (!isPrefix) {
     await checkListedTopic(log, topic)
   }
-  const result = await log.replayDeadLetters(topic, selection)
+  const result = await replayLetters(log, topics, selection)
   if (isJson(options, output)) return output.json({ topic, ...result })
   await output.line(`${plural(result.count, 'event')} went back`)
   if (result.refused !== undefined) {
@@ -161,6 +186,8 @@ async function settle(
 ): Promise<void> {
   const sequence = (options.retry ?? options.discard)!
   const action = options.retry === undefined ? 'discard' : 'retry'
+  if (await isPrefixText(log, topic))
+    throw new ArgumentError(`--${action} needs one topic, because each has its own sequences`)
   const letter = await log.seek(topic, sequence)
   if (letter?.sequence !== sequence || originOf(letter) === undefined) {
     throw new GoetheError(
@@ -190,6 +217,8 @@ function countsOf(letters: readonly DeadLetter[]): string {
   }
   return [...counts].map(([name, count]) => `${count} to ${escapeControls(name)}`).join(', ')
 }
+
+const topicColumn = { title: 'TOPIC', cell: ({ event }: DeadLetter) => escapeControls(event.topic) }
 
 const columns = [
   { title: 'EVENT', cell: ({ event }: DeadLetter) => `#${event.sequence}`, right: true },

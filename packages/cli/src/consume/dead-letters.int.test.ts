@@ -53,6 +53,38 @@ test.each(['*::mails:news', '*:mail', '*'])('commands take a consumer of %s', as
 })
 
 describe('dead-letters', () => {
+  test('lists and replays the default topics of a prefix together', async () => {
+    for (const topic of ['a/1', 'a/1', 'a/2', 'a/2', 'b']) await goethe('append', topic, 'bad')
+    for (const topics of ['a/*', 'b'])
+      await goethe(
+        'consume',
+        topics,
+        '-c',
+        'job',
+        '--max-attempts',
+        '1',
+        '--exec',
+        'exit 3',
+        '--drain',
+      )
+    const run = async (...args: string[]) =>
+      jsonLines((await goethe('dead-letters', ...args, '--json')).stdout)
+    const sources = async (...args: string[]) =>
+      (await run(...args)).map(({ topic }) => String(topic).replace('/dead-letters', ''))
+    expect(await sources('*')).toEqual(['a/1', 'a/1', 'a/2', 'a/2', 'b'])
+    expect(await sources('a/*', '--limit', '3')).toEqual(['a/1', 'a/1', 'a/2'])
+    expect((await goethe('dead-letters', 'a/*', '--text')).stdout).toMatch(
+      /^a\/2\/dead-letters +#1/m,
+    )
+    expect((await goethe('cursors', '--text')).stderr).toContain('4 dead letters, the last in a/')
+    expect(await goethe('dead-letters', 'a/*', '--retry', '1')).toMatchObject({ code: 2 })
+    expect(await goethe('dead-letters', 'a/*', '--replay')).toMatchObject({ code: 2 })
+    expect(await run('a/*', '--replay', '--yes', '--limit', '3')).toMatchObject([{ count: 3 }])
+    expect(await run('a/*', '--replay', '--yes')).toEqual([{ topic: 'a/*', count: 1, unknown: 0 }])
+    expect(await sources('*')).toEqual(['b'])
+    expect(await goethe('dead-letters', 'c*')).toMatchObject({ code: 0, stdout: '' })
+  })
+
   test('leaves out one that was settled before an earlier one, or says that it cannot', async () => {
     await list('--discard', '2', '--yes')
     const { stdout, stderr } = await goethe('dead-letters', 'mails-failed', '--json')

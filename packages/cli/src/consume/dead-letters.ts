@@ -6,9 +6,11 @@ import {
   type EventLogApi,
   type LogEvent,
   type ReplayOptions,
+  type ReplayResult,
   isGoetheError,
 } from '@goethe/core'
-import { originOf, replayConsumer } from '@goethe/core/internal'
+import { lettersEnd, originOf, replayConsumer } from '@goethe/core/internal'
+import { topicPages } from '../listing/all-topics.js'
 import { cursorPages } from '../listing/cursor-pages.js'
 
 export interface DeadLetter {
@@ -22,8 +24,50 @@ interface WaitingLetters {
   readonly returned: number
 }
 
-/** Looks for the dead letters that `replayDeadLetters` would give back with the same options. */
+/** The default dead-letter topics with a prefix, by name. */
+export async function letterTopics(log: EventLogApi, prefix: string): Promise<string[]> {
+  const topics: string[] = []
+  for await (const page of topicPages(log, prefix))
+    topics.push(...page.filter((topic) => topic.endsWith(lettersEnd)))
+  return topics
+}
+
+/** Looks for the dead letters that `replayLetters` would give back with the same options. */
 export async function waitingLetters(
+  log: EventLogApi,
+  topics: readonly string[],
+  { limit = Infinity, ...options }: ReplayOptions,
+): Promise<WaitingLetters> {
+  const letters: DeadLetter[] = []
+  let returned = 0
+  for (const topic of topics) {
+    const found = await waitingIn(log, topic, { limit: limit - letters.length, ...options })
+    for (const letter of found.letters) letters.push(letter)
+    returned += found.returned
+    if (letters.length >= limit) break
+  }
+  return { letters, returned }
+}
+
+/** Replays one topic after the other. The limit applies to all together. */
+export async function replayLetters(
+  log: EventLogApi,
+  topics: readonly string[],
+  { limit, ...options }: ReplayOptions,
+): Promise<ReplayResult> {
+  const sum: ReplayResult = { count: 0, unknown: 0 }
+  for (const topic of topics) {
+    const rest = { limit: limit && limit - sum.count, ...options }
+    const { count, unknown, refused } = await log.replayDeadLetters(topic, rest)
+    sum.count += count
+    sum.unknown += unknown
+    if (refused) sum.refused = { ...refused, count: refused.count + (sum.refused?.count ?? 0) }
+    if (sum.count === limit) break
+  }
+  return sum
+}
+
+async function waitingIn(
   log: EventLogApi,
   topic: string,
   { match, consumer, limit = Infinity, signal }: ReplayOptions,

@@ -5,10 +5,13 @@ import { type Outcome, done, shortfall } from '../parts/outcome.js'
 import { countText, plural } from '../parts/quantity.js'
 import type { Cursor } from '../server/answers.js'
 import { mayInAll } from '../server/cursors.js'
+import { describeTopic } from '../server/describe-topic.js'
+import { firstEvent } from '../server/first-event.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { topicsText } from './consumer-link.js'
+import { letterTopicsOf, placeOfLetters } from './letter-topics.js'
 import { findLetters } from './own-letters.js'
 
 /** The button that discards the dead letters of a consumer, and leaves those of all others. */
@@ -37,8 +40,7 @@ function DiscardDialog({ cursor }: { cursor: Cursor }): JSX.Element {
     >
       <p>
         <b>{cursor.consumer}</b> of {topicsText(cursor)} never gets these jobs back. Their copies
-        stay in {cursor.lastDeadLetter!.topic}, and the dead letters of other consumers do not
-        change.
+        stay in {placeOfLetters(cursor)}, and the dead letters of other consumers do not change.
       </p>
       <p role="status">{count !== undefined && `${countText(count)} discarded so far`}</p>
     </Dialog>
@@ -50,27 +52,18 @@ async function discardLetters(
   signal: AbortSignal,
   onCount: (count: number) => void,
 ): Promise<Outcome> {
-  const { topic, sequence: last } = cursor.lastDeadLetter!
-  const path = pathOf(['v1', 'topics', topic, 'settle'])
-  // The search may meet dead letters that are settled already, so their number must not end it.
-  const owner = { ...cursor, failed: Infinity }
-  let sequence: number | undefined = last
   let count = 0
   // Requests are not aborted, so that the count is right after a stop.
-  while (sequence !== undefined && count < cursor.failed! && !signal.aborted) {
-    const { letters, next } = await findLetters(owner, { topic, sequence }, {})
-    if (signal.aborted) break
+  for await (const { topic, ids } of letterPages(cursor, signal)) {
+    const path = pathOf(['v1', 'topics', topic, 'settle'])
     const answers = await Promise.all(
-      letters.map(({ event: { id } }) =>
-        call<{ settled: boolean }>(path, {
-          method: 'POST',
-          body: { id, action: 'discard' },
-        }),
+      ids.map((id) =>
+        call<{ settled: boolean }>(path, { method: 'POST', body: { id, action: 'discard' } }),
       ),
     )
     count += answers.filter(({ settled }) => settled).length
     onCount(count)
-    sequence = next
+    if (count >= cursor.failed!) break
   }
   if (count >= cursor.failed!) return done(`Discarded ${plural(count, 'failed job')}.`)
   const reason = signal.aborted
@@ -79,4 +72,30 @@ async function discardLetters(
   return shortfall(
     `Discarded ${countText(count)} of ${plural(cursor.failed!, 'failed job')}. ${reason}`,
   )
+}
+
+/** Yields the ids of the consumer's dead letters, up to the last one that `cursor` knows. */
+async function* letterPages(
+  cursor: Cursor,
+  signal: AbortSignal,
+): AsyncGenerator<{ topic: string; ids: string[] }> {
+  const last = cursor.lastDeadLetter!
+  const newest = await firstEvent(
+    { topic: last.topic, from: `seq:${last.sequence}`, reverse: true },
+    {},
+  )
+  if (newest === undefined) return
+  // The search may meet dead letters that are settled already, so their number must not end it.
+  const owner = { ...cursor, failed: Infinity }
+  for (const topic of await letterTopicsOf(cursor)) {
+    let sequence =
+      topic === last.topic ? last.sequence : (await describeTopic(topic, {}))?.last.sequence
+    while (sequence !== undefined) {
+      const { letters, next } = await findLetters(owner, { topic, sequence }, {})
+      if (signal.aborted) return
+      const ids = letters.map(({ event }) => event.id)
+      yield { topic, ids: ids.filter((id) => BigInt(id) <= BigInt(newest.id)) }
+      sequence = next
+    }
+  }
 }

@@ -7,6 +7,7 @@ import { useLast } from '../parts/use-last.js'
 import { heldBackText, useReading } from '../parts/use-reading.js'
 import type { Cursor } from '../server/answers.js'
 import { LetterTable } from '../topics/letter-table.js'
+import { hasSpreadLetters } from './letter-topics.js'
 import { findLetters } from './own-letters.js'
 
 /** The dead letters of a consumer, the newest first. */
@@ -69,6 +70,8 @@ function Letters({
       <p class="quiet">
         These jobs are in the topic <a href={linkTo(['topics', topic])}>{topic}</a>, and count as
         failed until somebody retries or discards them.
+        {hasSpreadLetters(cursor) &&
+          ` Each topic has its own dead letters. To list all, run: goethe dead-letters '*' --consumer ${cursor.consumer}`}
         {!areOpen && ' The list may include some that were retried or discarded already.'}
       </p>
     </div>

@@ -1,5 +1,10 @@
 /** Finds where a trim would stop. */
-import { isTimePosition, letterTopicOf, textOfTime, trimPositionOfText } from '@goethe/core/internal'
+import {
+  isTimePosition,
+  letterTopicOf,
+  textOfTime,
+  trimPositionOfText,
+} from '@goethe/core/internal'
 import { describeTopic } from '../server/describe-topic.js'
 import { firstEvent } from '../server/first-event.js'
 import { idText } from '../server/ids.js'

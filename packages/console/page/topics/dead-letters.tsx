@@ -62,7 +62,7 @@ export function DeadLetters({
   const isPartial = begin > 1 || Boolean(unread)
   const replay = async (): Promise<Outcome> => {
     const consumers = waiting.map(({ origin }) => consumerOf(origin))
-    const outcome = await replayLetters(topic, consumers, {
+    const outcome = await replayLetters([topic], consumers, {
       limit: isPartial ? undefined : waiting.length,
     })
     setBegin(1)

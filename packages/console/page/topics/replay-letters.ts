@@ -22,14 +22,13 @@ interface WantedLetters {
 
 const forbidden = 'belong to consumers for whose topics you lack the permission admin'
 
-/** Gives the dead letters of a topic back: all, or only those of one consumer. `consumers` are known to have some. */
+/** Gives the dead letters of topics back: all, or only those of one consumer. `consumers` are known to have some. */
 export async function replayLetters(
-  topic: string,
+  topics: readonly string[],
   consumers: readonly CursorName[],
   wanted: WantedLetters,
 ): Promise<Outcome> {
-  const path = pathOf(['v1', 'topics', topic, 'replay'])
-  const { count, unknown, refused } = await call<Replayed>(path, { method: 'POST', body: wanted })
+  const { count, unknown, refused } = await replayEach(topics, wanted)
   const text = `${plural(count, 'dead letter')} went back.`
   if (refused)
     return shortfall(`${text} ${plural(refused.count, 'dead letter')} did not. ${refused.reason}.`)
@@ -45,4 +44,22 @@ export async function replayLetters(
       ? 'No dead letter went back. They'
       : `${countText(count)} of ${plural(limit, 'dead letter')} went back. The others`
   return shortfall(`${share} ${elsewhere}, or were retried, discarded or removed meanwhile.`)
+}
+
+/** The limit applies to all topics together. */
+async function replayEach(topics: readonly string[], wanted: WantedLetters): Promise<Replayed> {
+  let sum: Replayed = { count: 0, unknown: 0 }
+  for (const topic of topics) {
+    const path = pathOf(['v1', 'topics', topic, 'replay'])
+    const body = { ...wanted, limit: wanted.limit && wanted.limit - sum.count }
+    const { count, unknown, refused } = await call<Replayed>(path, { method: 'POST', body })
+    sum = {
+      ...sum,
+      count: sum.count + count,
+      unknown: sum.unknown + unknown,
+      ...(refused && { refused: { ...refused, count: refused.count + (sum.refused?.count ?? 0) } }),
+    }
+    if (sum.count === wanted.limit) break
+  }
+  return sum
 }

@@ -1,6 +1,8 @@
 /** The events of a tag, together with their dead letters, which a read with tags leaves out. */
+import { letterTopicOf } from '@goethe/core/internal'
+import { hasSpreadLetters } from '../consumers/letter-topics.js'
 import type { EventPage, StoredEvent } from '../server/answers.js'
-import { type CursorList, cursorsPath } from '../server/cursors.js'
+import { type CursorList, cursorsPath, reads } from '../server/cursors.js'
 import { originOf, replayConsumer } from '../server/dead-letter.js'
 import { type RequestOptions, call } from '../server/request.js'
 import { may } from '../server/rights.js'
@@ -28,20 +30,18 @@ export async function readTimeline(
   options: RequestOptions,
 ): Promise<Timeline> {
   const { topic, prefix = '', tags, order } = read
-  const others = tags.length === 0 ? [] : await letterTopics(options)
-  const reads = [
-    read,
-    ...others
-      .filter((one) => one !== topic)
-      .map((one) => ({ ...read, topic: one, prefix: undefined })),
-  ]
-  const pages = await Promise.all(
-    reads.map((one) => call<EventPage>(eventsPath(one, limit), options)),
-  )
+  const [own, { cursors }] = await Promise.all([
+    call<EventPage>(eventsPath(read, limit), options),
+    tags.length === 0 ? { cursors: [] } : call<CursorList>(cursorsPath, options),
+  ])
+  const others = letterTopics(cursors, own.events)
+    .filter((one) => one !== topic)
+    .map((one) => eventsPath({ ...read, topic: one, prefix: undefined }, limit))
+  const pages = [own, ...(await Promise.all(others.map((path) => call<EventPage>(path, options))))]
   const { events, next } = mergePages(pages, order)
   const isChosen = (name: string | undefined): boolean =>
     topic === undefined ? name?.startsWith(prefix) === true : name === topic
-  const ownIds = new Set(pages[0]!.events.map(({ id }) => id))
+  const ownIds = new Set(own.events.map(({ id }) => id))
   const kindOf = (event: StoredEvent): Found['kind'] => {
     if (ownIds.has(event.id)) return 'own'
     return isChosen(event.topic) || isChosen(originOf(event)?.topic) ? 'letter' : 'other'
@@ -57,11 +57,13 @@ export function rowsOf(found: readonly Found[]): StoredEvent[] {
   return found.flatMap(({ event, kind }) => (kind === 'other' ? [] : event))
 }
 
-/** No index finds dead letters, but the cursors tell where they are. */
-async function letterTopics(options: RequestOptions): Promise<string[]> {
-  const { cursors } = await call<CursorList>(cursorsPath, options)
+/** No index finds dead letters, but a cursor tells where its last one is. Its others may lie beside their `events`. */
+function letterTopics(cursors: CursorList['cursors'], events: readonly StoredEvent[]): string[] {
   const topics = cursors.flatMap(({ topic, consumer, lastDeadLetter }) =>
     consumer === replayConsumer ? topic : (lastDeadLetter?.topic ?? []),
   )
+  const spread = cursors.filter(hasSpreadLetters)
+  for (const { topic } of events)
+    if (spread.some((cursor) => reads(cursor, topic))) topics.push(letterTopicOf(topic))
   return [...new Set(topics)].filter((topic) => may('read', topic)).slice(0, letterTopicsMax)
 }
