@@ -11,11 +11,7 @@ const timeoutMs = 60_000
 
 /** @param {string} folder */
 export async function checkVitest(folder) {
-  const project = await newProject(folder, 'vitest', [
-    'vitest@5.1.2',
-    'jsdom@31.3.0',
-    ...libraries,
-  ])
+  const project = await newProject(folder, 'vitest', ['vitest@5.1.2', 'jsdom@31.3.0', ...libraries])
   const test = {
     globals: true,
     environment: 'jsdom',
