@@ -12,7 +12,7 @@ permissions:
 jobs:
   platforms:
     runs-on: ubuntu-latest
-    # The steps install Debian packages, such as PostgreSQL. One part needs the Wine of Debian 13.
+    # The steps install Debian packages, such as PostgreSQL. Node.js for Windows needs the Wine of Debian 13.
     container:
       image: node:26-trixie
       options: --init

@@ -3,21 +3,20 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fetchNode } from '../programs/fetch-node.mjs'
 import { installDebian } from '../programs/install-debian.mjs'
-import { run } from '../support/run.mjs'
+import { Skip, run } from '../support/run.mjs'
 import { newProject } from './project.mjs'
 import { copyTour, summaryOf } from './tour.mjs'
-
-/** Wine 8 of Debian 12 ignores the option /t of taskkill. */
-const needsNewWine = 'a timeout ends the children of a command'
 
 /** @param {string} folder */
 export async function checkWine(folder) {
   await installDebian(['wine', 'wine64'])
+  const major = Number(/\d+/.exec(await run('wine', ['--version'])))
+  // Under Wine 8 of Debian 12, Node.js crashes as it starts.
+  if (major < 10) throw new Skip(`needs Wine 10, as in Debian 13, and this is Wine ${major}`)
   const node = await fetchNode('win-x64')
   // Both native packages come with their binaries for Windows.
   const project = await newProject(folder, 'wine', [])
   copyTour(project)
-  const major = Number(/\d+/.exec(await run('wine', ['--version'])))
   const env = {
     ...process.env,
     LANG: 'C.UTF-8',
@@ -27,15 +26,9 @@ export async function checkWine(folder) {
     WINEDLLOVERRIDES: 'mscoree=;mshtml=',
   }
   const options = { cwd: project, env }
-  const leftOut = major > 8 ? [] : [needsNewWine]
   try {
     await wine(['winecfg', '-v', 'win10'], options)
-    const summary = summaryOf(await wine([node, 'tour.mjs', ...leftOut], options))
-    return [
-      `Wine ${major}`,
-      summary,
-      ...leftOut.map((name) => `"${name}" needs a newer Wine`),
-    ].join(', ')
+    return `Wine ${major}, ${summaryOf(await wine([node, 'tour.mjs'], options))}`
   } finally {
     // This ends the processes of this prefix only. It fails if none is left.
     await run('wineserver', ['--kill'], options).catch(() => undefined)

@@ -1,6 +1,4 @@
 // Uses the installed package on any system, in a project that has `goethe`.
-//
-//     node tour.mjs [NAME OF A PART TO LEAVE OUT]...
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -10,9 +8,9 @@ import { killAll } from './processes.mjs'
 
 const partMsMax = 300_000
 
-const chosen = Object.entries(parts).filter(([name]) => !process.argv.includes(name))
+const all = Object.entries(parts)
 let passed = 0
-for (const [name, part] of chosen) {
+for (const [name, part] of all) {
   const folder = mkdtempSync(resolve('Götz 歌德 '))
   try {
     const late = sleep(partMsMax).then(() => assert.fail('The part does not end'))
@@ -26,5 +24,5 @@ for (const [name, part] of chosen) {
   }
   killAll()
 }
-console.log(`${passed} of ${Object.keys(parts).length} parts passed on ${process.platform}`)
-process.exit(passed === chosen.length ? 0 : 1)
+console.log(`${passed} of ${all.length} parts passed on ${process.platform}`)
+process.exit(passed === all.length ? 0 : 1)
