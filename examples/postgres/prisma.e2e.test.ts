@@ -11,16 +11,19 @@ import {
 import { run } from '../../scripts/support/run.mjs'
 import { installExample, installMs } from './tests-support/own-project.js'
 
-const example = join(import.meta.dirname, 'prisma')
+const versions = [
+  { name: 'prisma', generate: ['node_modules/prisma/build/index.js', 'generate'] },
+  { name: 'prisma-8', generate: ['node_modules/prisma/dist/prisma.js', 'contract', 'emit'] },
+]
 
-test.skipIf(!hasPostgres)(
-  "an order commits with Prisma's transaction, and a conflict at COMMIT reaches the caller",
+test.skipIf(!hasPostgres).each(versions)(
+  "$name: an order commits with Prisma's transaction, and a conflict at COMMIT reaches the caller",
   { timeout: installMs },
-  async () => {
+  async ({ name, generate }) => {
     await using folder = await tempFolder()
     const cwd = folder.path
-    await installExample('prisma', cwd)
-    await generateClient(cwd)
+    await installExample(name, cwd)
+    await generateClient(generate, cwd)
 
     await using server = await PostgresServer.start()
     const pool = new Pool({ connectionString: server.address })
@@ -29,18 +32,19 @@ test.skipIf(!hasPostgres)(
     const env = { ...process.env, DATABASE_URL: server.address }
     const printed = await run(process.execPath, ['main.ts'], { cwd, env })
 
-    const announced = readFileSync(join(example, 'main.ts'), 'utf8').match(/(?<=\/\/=> ).*/g)
+    const announced = readFileSync(join(cwd, 'main.ts'), 'utf8').match(/(?<=\/\/=> ).*/g)
     expect(printed.trim().split('\n')).toEqual(announced)
   },
 )
 
-async function generateClient(cwd: string): Promise<void> {
+async function generateClient(command: string[], cwd: string): Promise<void> {
   const env = {
     ...process.env,
     // Prisma would report its version, and download an engine that only migrations use.
     CHECKPOINT_DISABLE: '1',
+    DO_NOT_TRACK: '1',
     PRISMA_SCHEMA_ENGINE_BINARY: join(cwd, 'unused-engine'),
   }
   writeFileSync(env.PRISMA_SCHEMA_ENGINE_BINARY, '', { mode: 0o755 })
-  await run(process.execPath, ['node_modules/prisma/build/index.js', 'generate'], { cwd, env })
+  await run(process.execPath, command, { cwd, env })
 }

@@ -18,7 +18,7 @@ import { applyEdits, releasedPaths, unpackLastRelease } from './released-files.j
 const importsInternals = /from '(@goethe\/|(\.\.\/)+(scripts|tests)\/)/
 
 /** Only their own tests install what these examples import. */
-const needsOtherPackages = /^examples\/postgres\/(orms|prisma)\//
+const needsOtherPackages = /^examples\/postgres\/(orms|prisma|prisma-8)\//
 
 describe.skipIf(!hasLastRelease())('the manual of the last release', () => {
   let folder: string

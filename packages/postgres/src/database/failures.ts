@@ -63,7 +63,8 @@ const settingMessages =
 /** The SQLSTATE of an error from PostgreSQL. Errors of Node.js have a code too, such as EPIPE, but no severity. */
 export function sqlStateOf(error: unknown): string | undefined {
   const { code, severity } = (error ?? {}) as { code?: unknown; severity?: unknown }
-  return typeof code === 'string' && severity !== undefined ? code : undefined
+  // The errors of Prisma 8 have both properties too, but a SQLSTATE has five characters.
+  return typeof code === 'string' && code.length === 5 && severity !== undefined ? code : undefined
 }
 
 /**
