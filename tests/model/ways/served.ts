@@ -13,6 +13,7 @@ const clientOptions = { deadlineMs: 600_000, connectTimeoutMs: 600_000, random: 
 /** A client of a server in this process. Its connections break, and the server crashes. */
 export class ServedWay implements Way {
   readonly isRemote = true
+  readonly reordersResponses = true
   log!: EventLogApi
   readonly #behind: MemoryWay
   #server: TestServer | WebServer | undefined

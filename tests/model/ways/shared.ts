@@ -10,6 +10,7 @@ import type { Replaceable, Way, WayOptions } from './way.js'
 /** Several logs share a directory. Owners close in the middle of calls, and the others race to take over. */
 export class SharedWay implements Way {
   readonly isRemote = true
+  readonly reordersResponses = true
   readonly disconnectCodes = ['GOETHE_CANCELLED'] as const
   log!: SharedLog
   readonly #directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))

@@ -24,7 +24,7 @@ export interface Way {
   readonly isRepeatable?: boolean
   /** True if events travel to a consumer before it asks for them. */
   readonly isRemote?: boolean
-  /** True if a call may respond before one that took effect earlier, because several processes serve them. */
+  /** True if a call may respond before one that took effect earlier, because each has its own stream or connection. */
   readonly reordersResponses?: boolean
   /** For the report of a seed that hangs. */
   readonly state?: unknown
