@@ -1,6 +1,7 @@
 /** Each of these files would give wrong events if the command guessed. The options that its error prints must read it. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { beforeEach, expect, test } from 'vitest'
 import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
@@ -53,6 +54,7 @@ test.for<[string[], string[], string[]?]>([
   [['2024-01-04 04:00-05:00'], ['2024-01-04T09:00:00.000Z']],
   [['2012-01-04 12:00 MSK'], ['2012-01-04T08:00:00.000Z']],
   [['2024-07-04 12:00 PT'], ['2024-07-04T19:00:00.000Z']],
+  [['2024-07-04 12:00 HST'], ['2024-07-04T22:00:00.000Z']],
   [['240704'], ['2024-07-04T00:00:00.000Z']],
   [['2024186'], ['2024-07-04T00:00:00.000Z']],
   [['230324183000'], ['2023-03-24T18:30:00.000Z']],
@@ -86,6 +88,32 @@ test('a name with several meanings gets the zones to choose from', async () => {
   expect(stderr).toContain('--time-zone Asia/Kolkata or --time-zone Europe/Dublin')
   await load('in.csv', table, ...options, '--time-zone', 'Asia/Kolkata')
   expect(await stored('time')).toEqual(['2024-03-04T06:30:00.000Z'])
+})
+
+test.for([
+  ['HST', 'Europe/Berlin'],
+  ['PT', 'America/New_York'],
+  ['MSK', 'UTC'],
+  ['MT', 'America/Phoenix', '2024-07-04T19:00:00.000Z'],
+  ['SGT', '+08:00', '2024-07-04T04:00:00.000Z'],
+])('a first time in %s is read in %s only if that fits', async ([name, zone, ...expected]) => {
+  const options = ['--time-field', 'at', '--time-format', '%F %R %Z', '--time-zone', zone!]
+  const { stderr } = await load('in.csv', ['at,n', `2024-07-04 12:00 ${name},1`], ...options)
+  expect(stderr.includes(`did not show ${name}`)).toBe(expected.length === 0)
+  expect(await stored('time')).toEqual(expected)
+})
+
+test.for(['ustar\u000000', 'ustar  \0'])('a tar archive with %j is refused', async (magic) => {
+  const archive = Buffer.alloc(2048)
+  archive.write('app.log')
+  archive.write(magic, 257)
+  archive.write('started\n', 512)
+  for (const [name, bytes] of Object.entries({ 'in.tar': archive, 'in.tgz': gzipSync(archive) })) {
+    await writeFile(join(folder, name), bytes)
+    const { stderr } = await goethe('import', join(folder, name), '--topic', 'a')
+    expect(stderr).toContain('is a tar archive')
+  }
+  expect(await stored('payload')).toEqual([])
 })
 
 const titles = ['id\ttitle', '1\t"Heroes', '2\tFaust', '3\tSingle 12"']
@@ -139,7 +167,16 @@ test.for<[string, string[], string[]]>([
     ['{"Tag":"4.1.24","Betrag":"-1"}'],
   ],
   ['it has units', ['item,price', ',$', 'Faust,5'], ['{"item":"Faust","price":"5"}']],
-  ['it is a row', ['a,b', 'few,many', '1,2'], ['{"a":"few","b":"many"}', '{"a":"1","b":"2"}']],
+  ['it has units', ['t,i', 's,mA', '1,2'], ['{"t":"1","i":"2"}']],
+  ['it has units', ['t,v', '[s],[m/s]', '1,2'], ['{"t":"1","v":"2"}']],
+  ['it has units', [',h', ',cm', 'Ann,170'], ['{"index":"Ann","h":"170"}']],
+  ['it is no data', ['id,name', '--,----', '1,Ann'], ['{"id":"1","name":"Ann"}']],
+  [
+    'it is no data',
+    ['city  ,name', '------,----', 'Weimar,Anna'],
+    ['{"city":"Weimar","name":"Anna"}'],
+  ],
+  ['it is a row', ['a,b', 'kg,cm', '1,2'], ['{"a":"kg","b":"cm"}', '{"a":"1","b":"2"}']],
 ])('words above numbers need the options printed for: %s', async ([meaning, lines, expected]) => {
   const { stderr } = await load('in.csv', lines)
   const [options] = new RegExp(`--skip-lines \\d(?: --columns (?:'.*?'|\\S+))? if ${meaning}`).exec(
@@ -194,6 +231,13 @@ test.for([
 ])('below %s, a second header has other numbers', async ([first, second]) => {
   const { stderr } = await load('in.csv', [first!, 'DE,1,2', second!, 'FR,3,4'])
   expect(stderr).toMatch(/Line 3 .* a second header/)
+})
+
+test.for([
+  ['id,name', '1,Ann', 'id,city'],
+  ['name,day', 'Ann,2024-01-02', 'city,day'],
+])('below %s, one name in the column of ids or times tells a second header', async (lines) => {
+  expect((await load('in.csv', lines)).stderr).toMatch(/Line 3 .* a second header/)
 })
 
 const orders = ['{"n":1}', '{"n":"Ste', '{"n":3}']
@@ -252,6 +296,17 @@ test.for<[string[], ...string[]]>([
   [['name,value', 'age,3', 'name,Lotte']],
   [['word', 'letter', 'word']],
   [['x,y', 'NA,NA', '1,2']],
+  [['x,y', 'N/A,', '1,2']],
+  [['x,y', 'NaN,inf', '1,2']],
+  [['x,y', '-,-', '1,2']],
+  [['x,y', '---,---', '1,2']],
+  [['name,grade,size', 'Ann,C,m', 'Bob,2,40']],
+  [['site,lead,zinc', 'A,ND,<0.1', 'B,1.2,3']],
+  [['item,price,tax', 'Tea,$5,(1.00)', 'Jam,4,7']],
+  [['plan,seats,price', 'Large,unlimited,custom', 'Team,10,50']],
+  [['id,parent', 'root,', '1,0']],
+  [['id,status,error', 'a,ok,0', 'b,failed,error']],
+  [['key,value', 'port,80', 'mode,value']],
   [['id,x,y', 'a,NA,NA', 'b,1,2']],
   [['x,y', 'x,y', '1,2', '3,4']],
   [['day,item,total', '2024-01-02,Faust,5', ',,Total']],

@@ -23,6 +23,7 @@ export async function* utf8TextOf(
   const { start, all } = await lookAhead(source, (bytes) => {
     return bytes.length >= 4 || bytes.includes(lineFeed)
   })
+  refuseTar(start, name)
   const decoder = decoderOf(start, encoding)
   refuseZeros(start, decoder.encoding, name)
   let lines = 0
@@ -43,6 +44,15 @@ export async function* utf8TextOf(
     if (text !== '') yield Buffer.from(text)
   }
   decode()
+}
+
+/** The headers and the padding of an archive are valid UTF-8. */
+function refuseTar(start: Uint8Array, name: string): void {
+  const magic = Buffer.from(start.subarray(257, 265)).toString('latin1')
+  if (!magic.startsWith('ustar\0') && magic !== 'ustar  \0') return
+  throw new InputError(`${name} is a tar archive`, {
+    advice: 'Unpack it with `tar -xf FILE`, and name the files that it contains',
+  })
 }
 
 /** A wider encoding is often valid in a narrower one, and UTF-16 in the other byte order. The zeros beside ASCII show both. */

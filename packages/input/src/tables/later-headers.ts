@@ -1,6 +1,7 @@
 /** Recognises a header among the rows of a table, as `cat` leaves it between files, or a program when its columns change. */
 
 const numberStart = /^\s*[-+]?\d/
+const timeStart = /^\s*\d+([-/.]\d+[-/.]|:)\d/
 /** Such as `1st` or `24h_volume`, but also `5kg`. */
 const numberedWord = /^\s*\d+[ _-]?\p{L}[\p{L}_ ]*$/u
 
@@ -51,12 +52,13 @@ export class LaterHeaders {
     const isNamed = (word: string): boolean => shared.has(word) && !numberStart.test(word)
     if (!hasNumber && shared.size >= Math.max(this.#names.size / 2, 2) && words.some(isNamed))
       return true
-    return words.some(
-      (word, at) =>
-        isNamed(word) &&
-        word === this.#header[at] &&
-        (hasYear || this.#isNumber(this.#numbers[at])),
-    )
+    return words.some((word, at) => {
+      if (!isNamed(word) || word !== this.#header[at]) return false
+      const above = this.#numbers[at] ?? ''
+      // A single name may be a value, as `error` in the column `error`, but hardly an id or a time.
+      const isClear = shared.size > 1 || at === 0 || timeStart.test(above)
+      return hasYear || (isClear && this.#isNumber(above))
+    })
   }
 
   #isNumber(cell = ''): boolean {

@@ -2,7 +2,8 @@
  * Detects the delimiter of a table. It reads the sample with each of them, and takes the one that first gives two rows of
  * the same width. With a comma in values such as 1,50 as the delimiter, the header would be a title, so that pair comes later.
  */
-import { type TableWidth, beginsWithLabels, hasSeveralValues, whyNoHeader } from './table-header.js'
+import { beginsWithLabels, isUnderline } from './label-row.js'
+import { type TableWidth, hasSeveralValues, whyNoHeader } from './table-header.js'
 import type { Row, RowSyntax } from './table-rows.js'
 import {
   type SampleSyntax,
@@ -143,9 +144,7 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
       .map(({ raw }) => raw)
       .join('')
       .split(lineEnd).length - 1
-  const below = rows.slice(rows.indexOf(header!) + 1).slice(0, labelRowsMax)
-  const hasLabels = options.hasHeader && beginsWithLabels(below.map(({ record }) => record))
-  const labels = hasLabels ? below[0]!.record : undefined
+  const labels = options.hasHeader && header ? labelsBelow(header, rows) : undefined
   const syntax = { delimiter, lineEnd, isSpaced, comment, literalQuotes }
   return {
     shape: { linesAboveTable, labels, ...syntax, ...width },
@@ -155,6 +154,13 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
     lead,
     splits: rows.some(({ record }) => record.length > 1),
   }
+}
+
+function labelsBelow(header: Row, rows: readonly Row[]): Cells | undefined {
+  const start = rows.indexOf(header) + 1
+  const below = rows.slice(start, start + labelRowsMax).map(({ record }) => record)
+  const [first = []] = below
+  return isUnderline(first, header.record) || beginsWithLabels(below) ? first : undefined
 }
 
 function hasOnlyNames(cells: Cells): boolean {

@@ -30,20 +30,6 @@ export function isAlwaysHeader(cells: readonly string[], hasNoTitles: boolean): 
   return remarkOfRefused(cells[0]!) === undefined && hasSeveralValues(cells)
 }
 
-/**
- * Whether the first of these rows has no number, but words above numbers or dates, as a row of units has.
- * A single word may stand for a missing value, so it counts only if the other cells are empty.
- */
-export function beginsWithLabels([first = [], ...below]: readonly (readonly string[])[]): boolean {
-  const isNumber = (cell = ''): boolean => /^\s*[-+]?\.?\d[\d.,:/ TZEe+-]*$/.test(cell)
-  const labels = first.filter(
-    (cell, column) => !isBlank(cell) && below.every((cells) => isNumber(cells[column])),
-  )
-  if (below.length === 0 || labels.length === 0 || first.some(isNumber)) return false
-  const gaps = first.filter(isBlank).length
-  return new Set(labels).size > 1 || (gaps > 0 && gaps + labels.length === first.length)
-}
-
 /** A title has a value only in its first cell. */
 export function hasSeveralValues(cells: readonly string[]): boolean {
   return cells.some((cell, column) => column > 0 && !isBlank(cell))

@@ -255,15 +255,21 @@ class Table {
     return JSON.stringify(record.join(this.#shape.delimiter)).slice(0, 60)
   }
 
-  #refuseLabels(record: readonly string[], line: number, names: readonly string[]): never {
+  #refuseLabels(record: readonly string[], line: number, written: readonly string[]): never {
+    const indexNames = indexNamesOf(written)
+    const names = [...indexNames, ...written.slice(indexNames.length)]
     const isList = names.every((name) => /^[^,\r\n]+$/.test(name))
     const columns = `--columns ${isList ? shellWord(names.join()) : 'NAMES'}`
+    const [without, from] = [this.#lines, line - 1].map((count) => `--skip-lines ${count}`)
+    const [kind, choices] = record.every((cell) => /^-*$/.test(cell))
+      ? ['a line below the header', `${without} ${columns} if it is no data`]
+      : [
+          'units or a second header',
+          `${without} ${columns} if it has units, or ${from} if it is the header`,
+        ]
     throw new InputError(
-      `Line ${line} of ${this.#name} looks like units or a second header: ${this.#shown(record)}`,
-      {
-        advice: `Pass --skip-lines ${this.#lines} ${columns} if it has units, or --skip-lines ${line - 1} if it is the header, or --skip-lines ${line - 1} ${columns} if it is a row`,
-        concernsAllRows: true,
-      },
+      `Line ${line} of ${this.#name} looks like ${kind}: ${this.#shown(record)}`,
+      { advice: `Pass ${choices}, or ${from} ${columns} if it is a row`, concernsAllRows: true },
     )
   }
 

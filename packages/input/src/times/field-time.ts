@@ -17,7 +17,7 @@ import {
 } from './number-times.js'
 import { formatsAdvice, hasOtherReading } from './time-format-advice.js'
 import { TimeFormat, type WrittenDate } from './time-format.js'
-import { offsetsMsOfName, zonesNeededFor } from './zone-names.js'
+import { homeOfName, offsetsMsOfName, zonesNeededFor } from './zone-names.js'
 
 /** Options that say how the times of an input are written. */
 export interface TimeOptions extends OrderOptions {
@@ -48,6 +48,7 @@ export class FieldTimes {
   readonly #unixLengths = new Set<number>()
   /** The name that the input has had for each offset of the zone. */
   readonly #zoneNames = new Map<number, string>()
+  readonly #homes = new Map<string, LocalTimes>()
   #hasTimes = false
 
   /** `onEarly` gets the first UNIX time before March 1973, as a simulation has them. Throws for a wrong format or zone. */
@@ -169,17 +170,29 @@ export class FieldTimes {
     }
     const shown = zone.offsetsMsAt(local)
     const value = offsetsMs.find((offsetMs) => shown.includes(offsetMs))
-    if (value === undefined && offsetsMs.length > 0) {
+    const isUnknown = offsetsMs.length === 0
+    for (const [offsetMs, other] of isUnknown ? this.#zoneNames : []) {
+      if (other === name || (offsetMs !== shown[0] && offsetsMsOfName(other).length === 0)) continue
+      return { expected: `a time of the zone in --time-zone, which an earlier row calls ${other}` }
+    }
+    if (value === undefined && (!isUnknown || this.#isForeign(name, local, shown))) {
       return {
         expected: `a time of the zone in --time-zone, whose clocks did not show ${name} then`,
       }
     }
-    for (const [offsetMs, other] of value === undefined ? this.#zoneNames : []) {
-      if (other === name || (offsetMs !== shown[0] && offsetsMsOfName(other).length === 0)) continue
-      return { expected: `a time of the zone in --time-zone, which an earlier row calls ${other}` }
-    }
     if (shown.length > 0) this.#zoneNames.set(value ?? shown[0]!, name)
     return { value }
+  }
+
+  /** Whether the place of this name had none of the offsets `shown`. Some places there keep their standard time in summer. */
+  #isForeign(name: string, local: bigint, shown: readonly number[]): boolean {
+    const place = homeOfName(name)
+    if (place === undefined || shown.length === 0) return false
+    const home = this.#homes.getOrInsertComputed(place, () => new LocalTimes(place, {}))
+    const halfYearLater = local + 182n * dayNs
+    return ![local, halfYearLater].some((time) =>
+      home.offsetsMsAt(time).some((offsetMs) => shown.includes(offsetMs)),
+    )
   }
 
   #ofNumber(text: string): ParsedText<bigint> {

@@ -27,13 +27,20 @@ const places: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   'Pacific/Auckland': { NZST: 12, NZDT: 13 },
 }
 
-/** The places of further names, whose offsets depend on the date. */
+/** The places of further names, whose offsets may depend on the date. */
 const homes: Readonly<Record<string, string>> = {
   ET: 'America/New_York',
   CT: 'America/Chicago',
   MT: 'America/Denver',
   PT: 'America/Los_Angeles',
+  HST: 'Pacific/Honolulu',
+  BRT: 'America/Sao_Paulo',
   MSK: 'Europe/Moscow',
+  SAST: 'Africa/Johannesburg',
+  WIB: 'Asia/Jakarta',
+  SGT: 'Asia/Singapore',
+  HKT: 'Asia/Hong_Kong',
+  AWST: 'Australia/Perth',
 }
 
 const offsetsMs = new Map<string, number[]>()
@@ -47,6 +54,11 @@ export const zoneNameInFormat =
 /** The offsets that a name can mean. An unknown name has none. */
 export function offsetsMsOfName(name: string): readonly number[] {
   return offsetsMs.get(name) ?? []
+}
+
+/** The place of a name that has no offsets of its own. */
+export function homeOfName(name: string): string | undefined {
+  return homes[name]
 }
 
 /** Returns the choices of --time-zone that an input with this name needs, in any season. A clear name needs none. */
