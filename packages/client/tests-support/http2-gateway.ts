@@ -43,7 +43,7 @@ export class Http2Gateway {
 
   async stop(): Promise<void> {
     for (const session of this.#sessions) session.destroy()
-    await once(this.#server.close(), 'close')
+    await this.#server[Symbol.asyncDispose]()
   }
 
   #pass(
