@@ -1,5 +1,5 @@
 /** The calls about cursors. */
-import { isOverSeveral, wantedHold } from '@goethe/core/internal'
+import { wantedHold } from '@goethe/core/internal'
 import {
   consistencyFromMessage,
   create,
@@ -26,12 +26,10 @@ export async function openCursor(
     session,
   }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
-  // A backup has a kept session too. After its restore, only the sequences of one topic expose a commit of a lost event.
-  const mayKeep = session !== 0n && !isOverSeveral(topic)
   const cursor = log.cursor(topic, consumer, {
     hold: wantedHold(hold, boundedHold),
     skipTrimmed,
-    session: mayKeep ? Number(session) : undefined,
+    session: session === 0n ? undefined : Number(session),
     ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
   const position = positionFromMessage(from)

@@ -20,6 +20,29 @@ test('a read of the owner writes nothing', async () => {
   expect(onWrite).not.toHaveBeenCalled()
 })
 
+test.for([
+  ['orders', true],
+  ['*', false],
+] as const)(
+  'an owner of %s in another process keeps its session until it has new events',
+  async ([topics, ignoresOthers]) => {
+    await using log = await EventLog.open(new MemoryLevel())
+    await log.append('orders', 'a')
+    let session: number | undefined
+    const isKept = async (): Promise<boolean> => {
+      const [before, cursor] = [session, log.cursor(topics, 'mailer', { session })]
+      await cursor.read().toArray()
+      session = cursor.session
+      return session === before
+    }
+    expect([await isKept(), await isKept(), await isKept()]).toEqual([false, false, true])
+    await log.append('payments', 'b')
+    expect(await isKept()).toBe(ignoresOthers)
+    await log.append('orders', 'c')
+    expect([await isKept(), await isKept()]).toEqual([false, true])
+  },
+)
+
 test('a read of a former owner takes the cursor back', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('orders', 'a')

@@ -10,7 +10,8 @@ import { GoetheError } from '../../contract/errors.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { IdSpan } from '../format/pack.js'
 import { type Lineage, includes } from '../../contract/history/lineage.js'
-import { removedRangesMax } from '../tuning.js'
+import { BoundedMap } from '../../contract/support/bounded-map.js'
+import { cursorStatesMax, removedRangesMax } from '../tuning.js'
 
 interface GuardContext {
   /** False without a bucket, and in a cluster, which never takes back what a reader has seen. */
@@ -29,6 +30,8 @@ export class TakeoverGuard {
   readonly #removed: IdSpan[] = []
   /** The highest id that its earlier ones have removed. */
   #forgottenId = 0n
+  /** The latest session of each cursor that a read has begun, with the log's last id at that moment. */
+  readonly #reads = new BoundedMap<string, { session: number; lastId: bigint }>(cursorStatesMax)
 
   constructor(context: GuardContext) {
     this.#context = context
@@ -42,6 +45,22 @@ export class TakeoverGuard {
     const context = this.#context
     if (session === 0 && !context.isReplaceable()) return 1
     return Math.max(session + 1, dateOf(context.now()).getTime())
+  }
+
+  /** Like `nextSession`, for a read, whose owner may keep the session. */
+  nextReadSession(topic: string, consumer: string, record: CursorRecord): number {
+    const session = this.nextSession(record)
+    this.#reads.set(`${topic}:${consumer}`, { session, lastId: this.#context.lastId() })
+    return session
+  }
+
+  /**
+   * True if each backup with this session has the events up to this id too. Otherwise a restored log would accept the
+   * commit of an event that it has lost, and the cursor would skip others.
+   */
+  isCovered(topic: string, consumer: string, session: number, id: bigint): boolean {
+    const read = this.#reads.get(`${topic}:${consumer}`)
+    return read?.session === session && id <= read.lastId
   }
 
   /** Call it before the events are gone. */
