@@ -22,7 +22,7 @@ export function errorOf(failure: unknown): GoetheError {
   }
   const [trailer] = metadata?.get(detailsTrailer) ?? []
   const bytes = isBytes(trailer) ? trailer : undefined
-  if (bytes === undefined && isBrokenOff(code, details)) {
+  if (bytes === undefined && (isReset(failure) || isBrokenOff(code, details))) {
     const message = isReset(failure)
       ? `The server or a proxy reset the stream. If that keeps happening, ${proxyAdvice}`
       : 'The server cancelled the call'
@@ -46,7 +46,11 @@ export function errorOf(failure: unknown): GoetheError {
 /** True if the other side has reset the call's stream with an error. A server that stops uses the code 0. */
 export function isReset(failure: unknown): boolean {
   const { details = '' } = (failure ?? {}) as Partial<ServiceError>
-  return /^Received RST_STREAM with code [1-9]\d*( \(|$)/.test(details)
+  return (
+    /^Received RST_STREAM with code [1-9]\d*( \(|$)/.test(details) ||
+    // A write in flight fails first.
+    /^Write error: Stream closed with error code NGHTTP2_(?!NO_ERROR|CANCEL|REFUSED)/.test(details)
+  )
 }
 
 /** True for an error of `errorOf` that a Goethe server has sent, and not a gateway or grpc-js. */
