@@ -1,5 +1,5 @@
 /** The times of events between today's code and the last release, which takes the id of an event for its time. */
-import type { BasicLogApi, ReadOptions } from '@goethe/core'
+import { type BasicLogApi, type ReadOptions, expireTopics } from '@goethe/core'
 import { openPostgresLog } from '@goethe/postgres'
 import { MemoryLevel } from 'memory-level'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -50,6 +50,14 @@ describe.skipIf(!hasLastRelease()).each(['grpc', 'http'] as const)('over %s', (w
     expect(closest?.time).toEqual(may(3))
     expect(await log.histogram('scans', { ...period, interval: '1d' })).toHaveLength(3)
     expect(await log.trim('scans', { before: may(3) })).toMatchObject({ count: 2 })
+  })
+
+  test("today's client removes events by age on such a server", async () => {
+    const log = await open(today, release)
+    await appendDays(log, 1, 2)
+    expect(await log.trim('scans', { before: '-1d' })).toMatchObject({ count: 2 })
+    await appendDays(log, 3)
+    expect(await expireTopics(log, 'scan', { ageMs: 60_000 })).toMatchObject({ events: 1 })
   })
 
   test("today's client refuses a time that such a server would move by more than a minute", async () => {
