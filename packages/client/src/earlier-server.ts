@@ -38,6 +38,17 @@ export class EarlierServer {
       )
   }
 
+  /** Call it before a read with `deadLetters`. Release 0.13 cannot pass that on, and a later schema then leaves them out. */
+  async assertReadsLetters(): Promise<void> {
+    if (!this.#hasDatabase) return
+    const { keepsTimes, schemaVersion } = await this.status()
+    if (schemaVersion === undefined) this.#hasDatabase = false
+    else if (!keepsTimes && schemaVersion >= timesSchemaVersion)
+      throw needsUpgrade(
+        'so it cannot read the dead letters of a prefix in a database that has been upgraded',
+      )
+  }
+
   /** Makes a call that release 0.13 refuses. After that refusal, it makes the call by id if that is the same. */
   async orById<Result>(
     byTime: () => Promise<Result>,
