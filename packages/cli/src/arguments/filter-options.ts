@@ -26,6 +26,7 @@ export interface FilterOptions extends ConsistencyOptions, MatchOptions, ZoneOpt
   limit?: number
   tail?: number
   follow?: true
+  deadLetters?: boolean
 }
 
 export function withFilterOptions(command: Command): Command {
@@ -64,9 +65,19 @@ export async function readOptionsOf(
   topics: TopicSelector,
   options: FilterOptions,
 ): Promise<ReadOptions> {
-  const { to, since, until, limit, reverse, consistency } = options
+  const { to, since, until, limit, reverse, consistency, deadLetters } = options
   const from = options.tail === undefined ? options.from : await tailOf(log, topics, options)
-  return { match: matchOf(options), from, to, since, until, limit, reverse, consistency }
+  return {
+    match: matchOf(options),
+    from,
+    to,
+    since,
+    until,
+    limit,
+    reverse,
+    consistency,
+    deadLetters,
+  }
 }
 
 /** Whether the options may leave out events. */
@@ -79,10 +90,10 @@ export function hasFilter(options: FilterOptions): boolean {
 async function tailOf(
   log: EventLogApi,
   topics: TopicSelector,
-  { tail, since, to, until, consistency, ...options }: FilterOptions,
+  { tail, since, to, until, consistency, deadLetters, ...options }: FilterOptions,
 ): Promise<Position | undefined> {
   const end = to === undefined ? undefined : idOrTimeParser()(String(to))
-  const backwards = { match: matchOf(options), reverse: true, consistency }
+  const backwards = { match: matchOf(options), reverse: true, consistency, deadLetters }
   const isPeriod = (since ?? until) !== undefined
   if (isPeriod && options.follow) {
     const from = end === undefined ? undefined : { before: end }

@@ -15,6 +15,7 @@ import {
   readOptionsOf,
   withFilterOptions,
 } from '../arguments/filter-options.js'
+import { matchOf } from '../arguments/match-options.js'
 import { chunksOf } from '../output/event-chunks.js'
 import { csvPrinter } from '../output/event-csv.js'
 import { countEvents } from '../listing/all-topics.js'
@@ -55,7 +56,8 @@ export function exportCommand(shell: Shell): Command {
       const print = options.format === 'csv' ? csvPrinter(options, isToTerminal) : jsonLinesOf
       await withLog(shell, options, { create: false }, async (log) => {
         const isAll = topics === '*' && !hasFilter(options)
-        const filters = await readOptionsOf(log, topics, options)
+        const deadLetters = matchOf(options) === undefined
+        const filters = await readOptionsOf(log, topics, { deadLetters, ...options })
         // If the events go to the terminal as well, a progress bar would garble them.
         const hasBar = notes.isTerminal && !isToTerminal
         const total = hasBar && isAll ? await countEvents(log) : undefined
@@ -65,9 +67,7 @@ export function exportCommand(shell: Shell): Command {
         const sink = await sinkOf(shell, options.output)
         let events = 0
         try {
-          const deadLetters = filters.match === undefined
-          const reader = log.read(topics, { signal, deadLetters, ...filters })
-          for await (const batch of chunksOf(reader.batches())) {
+          for await (const batch of chunksOf(log.read(topics, { signal, ...filters }).batches())) {
             await sink.write(print(batch))
             events += batch.length
             progress?.update(events)

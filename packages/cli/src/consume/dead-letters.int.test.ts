@@ -27,6 +27,24 @@ const handled = async () => {
   return jsonLines(stdout).map(({ payload }) => payload)
 }
 
+/** Makes one default dead letter in each of these topics, which begin with 'a/'. */
+async function giveUp(...topics: string[]): Promise<void> {
+  for (const topic of topics) await goethe('append', topic, 'bad')
+  await goethe('consume', 'a/*', '-c', 'job', '--max-attempts', '1', '--exec', 'exit 3', '--drain')
+}
+
+test('an export of a prefix has its default dead letters, and --tail counts them', async () => {
+  await giveUp('a/1', 'a/1')
+  const topics = async (...args: string[]) =>
+    jsonLines((await goethe(...args, '--json')).stdout).map(({ topic }) => topic)
+  const letters = 'a/1/dead-letters'
+  expect(await topics('export', 'a/*')).toEqual(['a/1', 'a/1', letters, letters])
+  expect(await topics('export', 'a/*', '--tail', '3')).toEqual(['a/1', letters, letters])
+  expect(await topics('export', 'a/1/*', '--tail', '1')).toEqual([letters])
+  expect(await topics('export', 'a/*', '--type', 'Invoice')).toEqual([])
+  expect(await topics('read', 'a/*', '--tail', '1')).toEqual(['a/1'])
+})
+
 test('a command keeps its event through a short outage, whatever its timeout', async () => {
   using consumer = vi.spyOn(EventLog.prototype, 'consumer')
   await goethe('consume', 'mails', '-c', 'a', '--ack-timeout', '3s', '--drain', '--exec', 'exit 0')
@@ -83,6 +101,17 @@ describe('dead-letters', () => {
     expect(await run('a/*', '--replay', '--yes')).toEqual([{ topic: 'a/*', count: 1, unknown: 0 }])
     expect(await sources('*')).toEqual(['b'])
     expect(await goethe('dead-letters', 'c*')).toMatchObject({ code: 0, stdout: '' })
+  })
+
+  test('replays the other topics of a prefix if one is forbidden, and says so', async () => {
+    await giveUp('a/1', 'a/2', 'a/3')
+    using replay = vi.spyOn(EventLog.prototype, 'replayDeadLetters')
+    replay.mockRejectedValueOnce(new GoetheError('GOETHE_FORBIDDEN', 'Missing permission'))
+    const { code, stderr } = await goethe('dead-letters', 'a/*', '--replay', '--yes')
+    expect(code).toBe(1)
+    expect(stderr).toContain('2 events went back, but those of 1 topic stayed: Missing permission')
+    const { stdout } = await goethe('dead-letters', 'a/*', '--json')
+    expect(jsonLines(stdout)).toMatchObject([{ topic: 'a/1/dead-letters' }])
   })
 
   test('leaves out one that was settled before an earlier one, or says that it cannot', async () => {

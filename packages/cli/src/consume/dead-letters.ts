@@ -4,12 +4,13 @@ import {
   type CursorDescription,
   type DeadLetterOrigin,
   type EventLogApi,
+  GoetheError,
   type LogEvent,
   type ReplayOptions,
   type ReplayResult,
   isGoetheError,
 } from '@goethe/core'
-import { lettersEnd, originOf, replayConsumer } from '@goethe/core/internal'
+import { lettersEnd, originOf, plural, replayConsumer } from '@goethe/core/internal'
 import { topicPages } from '../listing/all-topics.js'
 import { cursorPages } from '../listing/cursor-pages.js'
 
@@ -49,22 +50,34 @@ export async function waitingLetters(
   return { letters, returned }
 }
 
-/** Replays one topic after the other. The limit applies to all together. */
+/** Replays one topic after the other. The limit applies to all together. A forbidden topic does not stop the others. */
 export async function replayLetters(
   log: EventLogApi,
   topics: readonly string[],
   { limit, ...options }: ReplayOptions,
 ): Promise<ReplayResult> {
   const sum: ReplayResult = { count: 0, unknown: 0 }
+  const refusals: GoetheError[] = []
   for (const topic of topics) {
     const rest = { limit: limit && limit - sum.count, ...options }
-    const { count, unknown, refused } = await log.replayDeadLetters(topic, rest)
+    const result = await log.replayDeadLetters(topic, rest).catch((error: unknown) => {
+      if (topics.length === 1 || !isGoetheError(error, 'GOETHE_FORBIDDEN')) throw error
+      refusals.push(error)
+    })
+    if (result === undefined) continue
+    const { count, unknown, refused } = result
     sum.count += count
     sum.unknown += unknown
     if (refused) sum.refused = { ...refused, count: refused.count + (sum.refused?.count ?? 0) }
     if (sum.count === limit) break
   }
-  return sum
+  const [cause] = refusals
+  if (cause === undefined) return sum
+  const outcome = `${plural(sum.count, 'event')} went back, but those of ${plural(refusals.length, 'topic')} stayed`
+  throw new GoetheError(cause.code, `${outcome}: ${cause.message}`, {
+    cause,
+    details: cause.details,
+  })
 }
 
 async function waitingIn(
