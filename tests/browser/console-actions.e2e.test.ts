@@ -329,6 +329,20 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       }
     })
 
+    test('the command below the failed jobs of a prefix lists those of each topic', async () => {
+      for (const topic of ['wide-1', 'wide-2']) await log.append(topic, 'bad')
+      for await (const { event, nack } of log.consumer({ prefix: 'wide-' }, 'two words')) {
+        await nack({ permanent: true })
+        if (event.topic === 'wide-2') break
+      }
+      await open(`consumers/two%20words?of=${encodeURIComponent('*:wide-')}&show=failed`)
+      const command = await user.page.getByText('goethe dead-letters').textContent()
+      expect(await eventsOfCommands(command!)).toEqual([
+        'wide-1/dead-letters #1',
+        'wide-2/dead-letters #1',
+      ])
+    })
+
     test('the timeline of a tag has the dead letters of each topic of a prefix', async () => {
       for (const topic of ['cart-1', 'cart-2', 'cart-3'])
         await log.append(topic, { tags: ['ada'], payload: topic })

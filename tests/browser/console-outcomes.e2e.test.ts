@@ -30,6 +30,15 @@ const definitions = {
   rest: (run: Run) => run.sleep('rest', dayMs),
   collect: (run: Run) => run.waitFor('paid', { types: ['Paid'], tags: [run.id] }),
   delegate: (run: Run) => run.child('helper', 'rest'),
+  expire: (run: Run) =>
+    run.waitFor('paid', { types: ['Paid'], tags: [run.id] }, { timeoutMs: dayMs }),
+  async tidy(run: Run) {
+    try {
+      await run.sleep('rest', dayMs)
+    } finally {
+      await run.child('sweep', 'rest')
+    }
+  },
   async book(run: Run) {
     await run.step('hold', () => true, { undo: 'rest' })
     throw new Error('Sold out')
@@ -121,6 +130,37 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       expect(await flows.describe('nap')).toMatchObject({ state: 'completed' })
     })
 
+    test('Run now begins a delayed run, and lets a wait time out', async () => {
+      const { flows, work } = journal('early')
+      await work({ bill: 'expire' })
+      await flows.start('refuse', 'late', undefined, { delayMs: dayMs })
+      await logIn('admin')
+      for (const key of ['bill', 'late']) {
+        await open(`scheduled?topic=early&key=${key}`, 'Run now')
+        await user.confirm('Run')
+        await user.assertOutcome('success', /was appended/)
+      }
+      await work()
+      expect(await flows.describe('bill')).toMatchObject({ state: 'completed' })
+      expect(await flows.describe('late')).toMatchObject({ state: 'failed' })
+    })
+
+    test('a second Cancel says whether it has cut a clean-up short', async () => {
+      const { flows, work } = journal('twice')
+      await work({ room: 'tidy' })
+      await flows.cancel('room')
+      await logIn('admin')
+      await open('workflows/room?topic=twice', 'Cancel')
+      await user.confirm('Cancel the run')
+      await user.assertOutcome('problem', /^Nothing was done, because the last cancellation/)
+      await work()
+      await open('workflows/room?topic=twice', 'Cancel')
+      await user.confirm('Cancel the run')
+      await user.assertOutcome('problem', /^Asked room to end/)
+      await work()
+      expect(await flows.describe('room')).toMatchObject({ state: 'cancelled' })
+    })
+
     test('Remove leaves a new event with the same key, but ends a recurring one that has fired', async () => {
       const fire = async () =>
         log.runScheduled('reminders', (await log.scheduled('reminders'))[0]!.position)
@@ -153,7 +193,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       const { timeline } = await flows.describe('boss')
       expect(timeline.filter(({ type }) => type === 'CancelRequested')).toHaveLength(1)
       await open('workflows/boss?topic=ends', 'Cancel')
-      await user.dialog.getByText('A second one cuts that short').waitFor()
+      await user.dialog.getByText('a second one cuts that short').waitFor()
       await user.dialog.getByLabel('End it at once').check()
       await user.confirm('Cancel the run')
       await user.assertOutcome('problem', /^Ended boss. .* its open children.* no worker/)

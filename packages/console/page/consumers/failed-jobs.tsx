@@ -6,7 +6,9 @@ import { useHeld } from '../parts/use-held.js'
 import { useLast } from '../parts/use-last.js'
 import { heldBackText, useReading } from '../parts/use-reading.js'
 import type { Cursor } from '../server/answers.js'
+import { lettersCommand } from '../topics/commands.js'
 import { LetterTable } from '../topics/letter-table.js'
+import { logOptions } from '../topics/log-options.js'
 import { hasSpreadLetters } from './letter-topics.js'
 import { findLetters } from './own-letters.js'
 
@@ -70,10 +72,14 @@ function Letters({
       <p class="quiet">
         These jobs are in the topic <a href={linkTo(['topics', topic])}>{topic}</a>, and count as
         failed until somebody retries or discards them.
-        {hasSpreadLetters(cursor) &&
-          ` Each topic has its own dead letters. To list all, run: goethe dead-letters '*' --consumer ${cursor.consumer}`}
         {!areOpen && ' The list may include some that were retried or discarded already.'}
       </p>
+      {hasSpreadLetters(cursor) && (
+        <p class="quiet">
+          Each topic has its own dead letters. To list all, run{' '}
+          <code>{lettersCommand(cursor.consumer, logOptions())}</code>
+        </p>
+      )}
     </div>
   )
 }

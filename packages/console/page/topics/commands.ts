@@ -39,6 +39,11 @@ export function goetheCommand(read: LimitedRead, logOptions: string): string {
   return words.filter((word) => word !== '').join(' ')
 }
 
+/** Lists a consumer's dead letters in each TOPIC/dead-letters. */
+export function lettersCommand(consumer: string, logOptions: string): string {
+  return `goethe dead-letters '*' --consumer ${quoted(consumer)} ${logOptions}`
+}
+
 export function typeScriptCode(read: LimitedRead): string {
   const { topic, prefix, type, tags, since, until, start, order, limit } = read
   const topics =

@@ -1,16 +1,10 @@
 import type { JSX } from 'preact'
 import { CopyButton } from '../parts/copy-button.js'
-import { grpcListener, isInPostgres } from '../server/status.js'
 import { token } from '../server/token.js'
-import {
-  curlCommand,
-  goetheCommand,
-  isCommandTopic,
-  serverOptions,
-  typeScriptCode,
-} from './commands.js'
+import { curlCommand, goetheCommand, isCommandTopic, typeScriptCode } from './commands.js'
 import type { EventRead, LimitedRead } from './event-filter.js'
 import { type Page, pageSize } from './event-pages.js'
+import { logOptions } from './log-options.js'
 import { readsOf } from './page-reads.js'
 
 interface CopyMenuProps {
@@ -44,11 +38,4 @@ export function CopyMenu({ read, page }: CopyMenuProps): JSX.Element {
 function copiedReads(read: EventRead, { found, above, below }: Page): LimitedRead[] {
   const reads = readsOf(read, found)
   return reads.length > 0 || (above ?? below) ? reads : [{ ...read, limit: pageSize }]
-}
-
-/** A command that names no log would read the default server, which may have another one. */
-function logOptions(): string {
-  const grpc = grpcListener.value
-  if (grpc !== undefined) return serverOptions(location.hostname, grpc)
-  return isInPostgres.value ? '--postgres "$GOETHE_POSTGRES"' : '--data "$GOETHE_DATA"'
 }

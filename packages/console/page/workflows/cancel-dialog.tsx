@@ -1,4 +1,4 @@
-import type { RunStatus } from '@goethe/workflows'
+import type { RunDescription, RunStatus } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
@@ -10,7 +10,7 @@ const effects = {
   first:
     'A worker aborts its steps, waits and children, and lets its function clean up, unless the run is stopped. It then runs the undos.',
   repeated:
-    'It is cleaning up after a cancellation. A second one cuts that short: the run does not wait for its children, and only its appends, decisions and shielded steps go on.',
+    'It has a cancellation already. If a worker has begun the clean-up, a second one cuts that short: the run does not wait for its children, and only its appends, decisions and shielded steps go on. Before that, it changes nothing.',
   none: 'It is undoing its work, and a cancellation does not interrupt that.',
 }
 
@@ -61,11 +61,19 @@ async function cancel(topic: string, shown: RunStatus, force: boolean): Promise<
         ? `${id} is part of an undo, so it goes on unless you end it at once.`
         : `Nothing was done, because ${id} has ended meanwhile.`,
     )
-  if (!force && after.state !== 'cancelled') return outcomeForRuns(`Asked ${id} to end.`, topic)
+  if (!force && after.state !== 'cancelled') {
+    if (before.isCancelling && after !== before && requestsIn(after) === requestsIn(before))
+      return shortfall(`Nothing was done, because the last cancellation of ${id} is under way.`)
+    return outcomeForRuns(`Asked ${id} to end.`, topic)
+  }
   return force && before.waits.some(({ child }) => child !== undefined)
     ? outcomeForRuns(
         `Ended ${id}. A worker cancels its open children, and runs their undos.`,
         topic,
       )
     : done(`Ended ${id}.`)
+}
+
+function requestsIn({ timeline }: RunDescription): number {
+  return timeline.filter(({ type }) => type === 'CancelRequested').length
 }
