@@ -1,5 +1,8 @@
-import { isAbsolute, relative, sep } from 'node:path'
+import { isAbsolute, join, relative, sep } from 'node:path'
 import { root } from '../support/run.mjs'
+
+/** Vitest needs these arguments in a folder of the repository, because it does not look for its configuration above it. */
+export const vitestConfig = ['--config', join(root, 'vitest.config.ts')]
 
 /**
  * A run that starts in a folder of the repository has only the tests of that folder. Returns the start of their

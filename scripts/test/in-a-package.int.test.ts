@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { members } from '../build/set-up.mjs'
 import { root, run, runTool } from '../support/run.mjs'
+import { vitestConfig } from './chosen-folder.mjs'
 import { testFilesIn } from './test-files.mjs'
 
 // The inner runs must not inherit which files this run has selected.
@@ -40,7 +41,10 @@ test('pnpm can link each command before the first build', () => {
 test('vitest in a package finds all tests of that package, and no others', async () => {
   const cwd = join(root, 'packages/cli')
   const listed: { file: string }[] = JSON.parse(
-    await runTool('vitest/vitest.mjs', ['list', '--filesOnly', '--json'], { cwd, env }),
+    await runTool('vitest/vitest.mjs', ['list', ...vitestConfig, '--filesOnly', '--json'], {
+      cwd,
+      env,
+    }),
   )
   expect(new Set(listed.map(({ file }) => resolve(file)))).toEqual(
     new Set(testFilesIn('packages/cli').map((path) => join(root, path))),

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, dirname, join, relative } from 'node:path'
 import { root, runTool } from '../support/run.mjs'
+import { vitestConfig } from './chosen-folder.mjs'
 import { withTestFolder } from './test-folder.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} TestCounts */
@@ -37,11 +38,15 @@ export function runTests(filters, defaults = {}) {
       ...inFolder,
       PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}`,
     }
-    const ended = await runTool('vitest/vitest.mjs', ['run', ...reporters, ...filters], {
-      cwd: process.cwd(),
-      loud: true,
-      env,
-    }).then(
+    const ended = await runTool(
+      'vitest/vitest.mjs',
+      ['run', ...vitestConfig, ...reporters, ...filters],
+      {
+        cwd: process.cwd(),
+        loud: true,
+        env,
+      },
+    ).then(
       () => 'well',
       () => 'badly',
     )

@@ -1,6 +1,7 @@
 import { relative, sep } from 'node:path'
 import { root, runTool } from '../support/run.mjs'
 import { buildPackages, setUp, setUpTools } from '../build/set-up.mjs'
+import { vitestConfig } from './chosen-folder.mjs'
 
 /**
  * Installs the dependencies. Builds the packages only if one of the selected tests needs them.
@@ -22,9 +23,8 @@ export async function setUpForTests(filters) {
  * @param {string[]} filters
  */
 async function filesOf(filters) {
-  const list = await runTool('vitest/vitest.mjs', ['list', '--filesOnly', ...filters, '--json'], {
-    cwd: process.cwd(),
-  })
+  const args = ['list', ...vitestConfig, '--filesOnly', ...filters, '--json']
+  const list = await runTool('vitest/vitest.mjs', args, { cwd: process.cwd() })
   // With an option such as --help, vitest prints a text and runs no file.
   if (!list.trimStart().startsWith('[')) return []
   return JSON.parse(list).map((/** @type {{ file: string }} */ { file }) => file)
