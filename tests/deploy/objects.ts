@@ -2,6 +2,7 @@
  * Parses Kubernetes objects from YAML, and checks them against the types that Kubernetes publishes.
  */
 import { createRequire } from 'node:module'
+import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { parseAllDocuments } from 'yaml'
 
@@ -38,7 +39,9 @@ type Model = new (object: unknown) => { validate(): void }
 function valueProblems(objects: readonly KubernetesObject[]): string[] {
   return objects.flatMap((object) => {
     const { apiVersion, kind } = object
-    const models = require(`kubernetes-models/${apiVersion}/${kind}`) as Record<string, Model>
+    // The package exports its modules only to `import`.
+    const file = fileURLToPath(import.meta.resolve(`kubernetes-models/${apiVersion}/${kind}`))
+    const models = require(file) as Record<string, Model>
     try {
       new models[kind]!(object).validate()
       return []
