@@ -6,7 +6,7 @@ export type DiskSpace = (directory: string) => Promise<{ freeBytes: number; tota
 
 /**
  * Systems count blocks in units of `frsize`. `bsize`, the preferred size for reads, is up to 256 times as large in
- * some containers, but Bun and Deno report nothing else.
+ * some containers, but Node.js 26.0 reports nothing else.
  */
 export const diskSpace: DiskSpace = async (directory) => {
   const { bavail, blocks, bsize, frsize } = await statfs(directory)

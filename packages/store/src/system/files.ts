@@ -200,7 +200,7 @@ export async function replaceFile(from: string, to: string): Promise<void> {
   }
 }
 
-/** Some file systems do not tell their size. Blocks count in units of `frsize`, which Bun and Deno do not report. */
+/** Some file systems do not tell their size. Blocks count in units of `frsize`, which Node.js 26.0 does not report. */
 export function freeBytesIn(directory: string): Promise<number> {
   return statfs(directory).then(
     ({ bavail, blocks, bsize, frsize }) => (blocks === 0 ? Infinity : bavail * (frsize || bsize)),
