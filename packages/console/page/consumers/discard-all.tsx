@@ -11,7 +11,7 @@ import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { topicsText } from './consumer-link.js'
-import { letterTopicsOf, placeOfLetters } from './letter-topics.js'
+import { letterTopicsOf, placeOfLetters } from '../server/letter-topics.js'
 import { findLetters } from './own-letters.js'
 
 /** The button that discards the dead letters of a consumer, and leaves those of all others. */

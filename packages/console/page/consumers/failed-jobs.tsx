@@ -9,7 +9,7 @@ import type { Cursor } from '../server/answers.js'
 import { lettersCommand } from '../topics/commands.js'
 import { LetterTable } from '../topics/letter-table.js'
 import { logOptions } from '../topics/log-options.js'
-import { hasSpreadLetters } from './letter-topics.js'
+import { hasSpreadLetters } from '../server/letter-topics.js'
 import { findLetters } from './own-letters.js'
 
 /** The dead letters of a consumer, the newest first. */

@@ -6,7 +6,7 @@ import { mayInAll } from '../server/cursors.js'
 import { may } from '../server/rights.js'
 import { replayLetters } from '../topics/replay-letters.js'
 import { topicsText } from './consumer-link.js'
-import { letterTopicsOf, placeOfLetters } from './letter-topics.js'
+import { letterTopicsOf, placeOfLetters } from '../server/letter-topics.js'
 
 /** The button that gives a consumer its dead letters back, and leaves those of all others. */
 export function RetryAll({ cursor }: { cursor: Cursor }): JSX.Element | null {

@@ -1,6 +1,6 @@
 /** The events of a tag, together with their dead letters, which a read with tags leaves out. */
 import { letterTopicOf } from '@goethe/core/internal'
-import { hasSpreadLetters } from '../consumers/letter-topics.js'
+import { hasSpreadLetters } from '../server/letter-topics.js'
 import type { EventPage, StoredEvent } from '../server/answers.js'
 import { type CursorList, cursorsPath, reads } from '../server/cursors.js'
 import { originOf, replayConsumer } from '../server/dead-letter.js'

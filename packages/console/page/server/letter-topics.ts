@@ -1,10 +1,10 @@
 /** Finds the topics in which a consumer may have dead letters. */
 import { letterTopicOf, lettersEnd } from '@goethe/core/internal'
-import type { Cursor } from '../server/answers.js'
-import { isOverSeveral, prefixOf, topicsOf } from '../server/cursors.js'
-import { pathOf } from '../server/path.js'
-import { call } from '../server/request.js'
-import { may } from '../server/rights.js'
+import type { Cursor } from './answers.js'
+import { isOverSeveral, prefixOf, topicsOf } from './cursors.js'
+import { pathOf } from './path.js'
+import { call } from './request.js'
+import { may } from './rights.js'
 
 const pageSize = 1000
 
