@@ -1,5 +1,5 @@
 /** Runs the `credential_process` of a profile. The SDK would wait for it for ever, and keep this process alive. */
-import { exec } from 'node:child_process'
+import { type ExecOptions, exec } from 'node:child_process'
 import type { Socket } from 'node:net'
 import { externalDataInterceptor } from '@smithy/core/config'
 
@@ -13,9 +13,14 @@ export function limitCredentialProcesses(): void {
 
 function run(
   command: string,
+  given: Pick<ExecOptions, 'windowsHide'>,
   done: (error: Error | null, output: { stdout: string }) => void,
 ): void {
-  const options = { signal: AbortSignal.timeout(runMsMax), killSignal: 'SIGKILL' } as const
+  const options = {
+    ...given,
+    signal: AbortSignal.timeout(runMsMax),
+    killSignal: 'SIGKILL',
+  } as const
   const child = exec(command, options, (error, stdout) => done(error, { stdout }))
   child.stdin?.end()
   child.unref()
