@@ -8,7 +8,7 @@ import {
   type Socket,
   createServer as createTcpServer,
 } from 'node:net'
-import { Server as TlsServer, createServer as createTlsServer } from 'node:tls'
+import { type TLSSocket, Server as TlsServer, createServer as createTlsServer } from 'node:tls'
 import { GoetheError } from '@goethe/core'
 import { assert } from '@goethe/core/internal'
 import { AcceptedConnection, type AcceptedHandler } from './accepted-connection.js'
@@ -120,10 +120,12 @@ export class PeerListener {
     server.on('secureConnection', (socket: Socket) => {
       this.#accept(socket)
     })
-    server.on('tlsClientError', (error: Error, socket: Socket) => {
+    server.on('tlsClientError', (error: Error, socket: TLSSocket) => {
       // Node.js leaves the socket open after a timeout.
       socket.destroy()
-      const kind = problemKindOf(error)
+      // Node.js reports a certificate that it has refused as a closed connection.
+      const { authorizationError: refusal } = socket
+      const kind = refusal ? 'unauthenticated' : problemKindOf(error)
       // A connection that just closed, such as a probe of the port, is not a certificate problem.
       if (kind === 'unreachable') return
       const { reason, code = error.message } = error as { reason?: string; code?: string }
@@ -131,7 +133,7 @@ export class PeerListener {
         kind,
         undefined,
         'unknown',
-        `The TLS handshake of a connection failed: ${reason ?? code}`,
+        `The TLS handshake of a connection failed: ${String(refusal ?? reason ?? code)}`,
       )
     })
     return server
