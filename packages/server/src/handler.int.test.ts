@@ -178,8 +178,16 @@ test('no payload is served as a page, a script or a style', async () => {
     'text/javascript',
     'text/css',
     'image/svg+xml',
-    'text/plain;a=b,text/html',
+    'text/plain;a="b,text/html"',
   ]
+  // A browser would take the last type of this invalid header.
+  const invalid = { 'content-type': 'text/plain;a=b,text/html' }
+  const refused = await app.ask('/v1/stream/list', {
+    method: 'PUT',
+    body: 'Egmont',
+    headers: invalid,
+  })
+  expect(refused.status).toBe(415)
   const cloudEvent = { 'ce-specversion': '1.0', 'ce-id': '1', 'ce-source': '/a', 'ce-type': 'A' }
   for (const [index, type] of types.entries()) {
     const headers = { 'content-type': type }

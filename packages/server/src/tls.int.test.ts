@@ -124,7 +124,9 @@ function get({ server }: TestServer, { ca, cert, key }: Secrets): Promise<unknow
 async function grpcTopics({ server }: TestServer, { ca, cert, key }: Secrets): Promise<unknown> {
   const bytes = (text?: string) => (text === undefined ? null : Buffer.from(text))
   const channel = credentials.createSsl(bytes(ca), bytes(key), bytes(cert))
-  const caller = new Client(`127.0.0.1:${server.addresses.grpc.port}`, channel)
+  // Node.js refuses an IP address as the server's name in TLS.
+  const named = { 'grpc.ssl_target_name_override': 'localhost' }
+  const caller = new Client(`127.0.0.1:${server.addresses.grpc.port}`, channel, named)
   const { path, requestSerialize, responseDeserialize } = methodDefinition(
     eventLogMethods.listTopics,
   )

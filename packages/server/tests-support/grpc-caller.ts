@@ -35,7 +35,10 @@ export function grpcCaller(
   port: number,
   { token, channel = credentials.createInsecure() }: GrpcCallerOptions = {},
 ): GrpcCaller {
-  const client = new Client(`127.0.0.1:${port}`, channel)
+  // Node.js refuses an IP address as the server's name in TLS.
+  const client = new Client(`127.0.0.1:${port}`, channel, {
+    'grpc.ssl_target_name_override': 'localhost',
+  })
   const open = (method: Method<never, never>, messages: unknown[]) => {
     const { path, requestSerialize, responseDeserialize } = methodDefinition(
       method as unknown as Method<unknown, unknown>,
