@@ -88,6 +88,19 @@ it('readers that need their snapshots get all events, and keep no later segment'
   await shrinksTo(4)
 })
 
+it('a loop that has begun with a page keeps no later segment', async () => {
+  const { log, fill, begin, shrinksTo } = await newScene('a directory')
+  // The store reads pages at once only while that is fast.
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  onTestFinished(() => now.mockRestore())
+  await fill('Mail', 2)
+  const { goOn } = await begin(waitingReaders['a loop'])
+  await fill('Mail', 14)
+  await log.trim('mails', { before: 2 * eventCount })
+  await shrinksTo(7)
+  expect(await goOn()).toEqual(sequences)
+})
+
 /** Opens and serves a log. All sizes are in mebibytes. */
 async function newScene(store: keyof typeof stores) {
   const folder = await tempFolder()
