@@ -91,7 +91,11 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
       `${database.server.address}?application_name=small`,
       options,
     )
-    await Promise.all(Array.from({ length: 10 }, () => log.topics()))
+    const callAtOnce = () => Promise.all(Array.from({ length: 10 }, () => log.topics()))
+    await callAtOnce()
+    // The first connection can serve all calls before the second one has logged in.
+    await expect.poll(() => sessions("application_name = 'small'")).toBeGreaterThan(1)
+    await callAtOnce()
     expect(await sessions("application_name = 'small'")).toBe(2)
     await expect(openPostgresLog(database.pool, options)).rejects.toThrow('needs an address')
   })
