@@ -63,7 +63,9 @@ async function cancel(topic: string, shown: RunStatus, force: boolean): Promise<
     )
   if (!force && after.state !== 'cancelled') {
     if (before.isCancelling && after !== before && requestsIn(after) === requestsIn(before))
-      return shortfall(`Nothing was done, because the last cancellation of ${id} is under way.`)
+      return shortfall(
+        `Nothing was done, because the last cancellation of ${id} is still in progress.`,
+      )
     return outcomeForRuns(`Asked ${id} to end.`, topic)
   }
   return force && before.waits.some(({ child }) => child !== undefined)
