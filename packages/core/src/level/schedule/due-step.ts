@@ -98,7 +98,7 @@ export class DueStep {
       }
       try {
         const record = recordAt(due, keys[index]!, records[index])
-        // With a time of its own a part keeps its place, and a slow clock gives it no early id.
+        // With a time, a part keeps its place, and a slow clock gives it no early id.
         const at = BigInt(due.atMs) * 1_000_000n
         const moment = { time: at > now ? at : now, untilMs }
         if (record !== undefined) await this.#take(due, record, moment)
@@ -175,6 +175,7 @@ export class DueStep {
         expect: undefined,
         producer: undefined,
         time,
+        isDue: true as const,
       }
       this.parts.push(part)
       this.#fresh?.add(part)
