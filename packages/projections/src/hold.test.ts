@@ -58,6 +58,40 @@ test('a projection that may store no hold works, unless it asks for one', async 
   await expect(asking.catchUp()).rejects.toBe(refusal)
 })
 
+const longList = [
+  'orders',
+  ...Array.from({ length: 40 }, (_, at) => `billing.invoices.region-${at}`),
+]
+
+test.for([undefined, false])(
+  'a list that is too long for a cursor works with hold: %s, and stops at a trim',
+  async (hold) => {
+    await using projection = new Projection(log, longList, { ...tally.projection(1), clock, hold })
+    await projection.catchUp()
+    expect([await projection.lag(), await log.cursors()]).toEqual([0, []])
+    await log.append('orders', 'c')
+    expect(await leftByTrim()).toEqual([])
+    await expect(projection.catchUp()).rejects.toMatchObject({ code: 'GOETHE_EVENT_NOT_FOUND' })
+  },
+)
+
+test('such a list refuses a hold that the program asks for', () => {
+  const options = { ...tally.projection(1), hold: true }
+  expect(() => new Projection(log, longList, options)).toThrow('must fit in 700 bytes')
+})
+
+test.for([1, 2])(
+  'such a list in version %s ends the hold of the earlier topics',
+  async (version) => {
+    await using earlier = holding({ hold: undefined })
+    await earlier.catchUp()
+    await earlier.close()
+    await using projection = new Projection(log, longList, { ...tally.projection(version), clock })
+    await projection.catchUp({ upTo: await log.append('orders', 'c') })
+    expect(await leftByTrim()).toEqual([])
+  },
+)
+
 test('a running projection moves its hold after a pause, and when it closes', async () => {
   await using projection = holding()
   const running = projection.run()

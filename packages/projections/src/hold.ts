@@ -3,17 +3,11 @@
  * cursor moves only after a transaction, and so a crash leaves it holding too much instead of too little.
  *
  * Without the option, the hold is bounded. A projection that may only read must still work, so a failure of that hold is
- * no error. It excuses no trim either, because events can go in spite of it.
+ * no error. Neither is a list of topics that is too long for a cursor. It excuses no trim either, because events can go in spite of it.
  */
 import { type AbortSignalLike, type BasicLogApi, isGoetheError } from '@goethe/core'
-import {
-  Serial,
-  checkCursorTopics,
-  excuseHold,
-  holdOfProjection,
-  onAbort,
-  warn,
-} from '@goethe/core/internal'
+import { Serial, excuseHold, holdOfProjection, onAbort, warn } from '@goethe/core/internal'
+import { holdTopicsOf } from './hold-topics.js'
 import { OtherHolds } from './other-holds.js'
 import type { CheckedProjection } from './projection-options.js'
 import { type Progress, type Source, activeProgress, decodeVersions } from './versions.js'
@@ -33,6 +27,8 @@ export class ProjectionHold {
   readonly #source: Source
   readonly #options: HoldOptions
   readonly #name: string
+  /** Undefined if no cursor can have these topics. */
+  readonly #topics: string | undefined
   readonly #moves = new Serial()
   readonly #others: OtherHolds
   /** The move that has not begun yet. It serves all who ask for one meanwhile. */
@@ -58,19 +54,20 @@ export class ProjectionHold {
     this.#source = source
     this.#options = options
     this.#name = holdOfProjection(options.store.name)
+    this.#topics = holdTopicsOf(source)
     this.#others = new OtherHolds(log, source, this.#name)
     // A new cursor holds all events, also before the projection runs.
     if (options.hold) log.cursor(source.topics, this.#name, { hold: true })
   }
 
   get #follows(): boolean {
-    return this.#options.hold !== false && !this.#isForbidden
+    return this.#options.hold !== false && !this.#isForbidden && this.#topics !== undefined
   }
 
   /** Retention does not take the hold for a forgotten one until the returned function is called. */
   excuse(): (() => void) | undefined {
     if (!this.#follows) return undefined
-    return excuseHold(this.#log, checkCursorTopics(this.#source.topics).name, this.#name)
+    return excuseHold(this.#log, this.#topics!, this.#name)
   }
 
   /** Call this before a read of the events after this id. Rejects if the log cannot do what the option says. */
@@ -82,7 +79,7 @@ export class ProjectionHold {
     }
     if (this.#follows && lastId < (this.#place?.id ?? Infinity)) await this.#moveInTurn()
     if (hold !== false || this.#isReleased) return
-    await this.#log.cursor(this.#source.topics, this.#name).delete()
+    if (this.#topics !== undefined) await this.#log.cursor(this.#source.topics, this.#name).delete()
     await this.#releaseEarlier()
     this.#isReleased = true
   }
@@ -100,7 +97,8 @@ export class ProjectionHold {
   /** The read model has the events up to this id. */
   applied(lastId: bigint): void {
     const isBehind = this.#follows && !(this.#place?.isOwn && this.#place.id === lastId)
-    if (isBehind || this.#others.mayExist) this.#plan()
+    const leavesHold = this.#topics === undefined && this.#earlierTopics !== undefined
+    if (isBehind || leavesHold || this.#others.mayExist) this.#plan()
   }
 
   /** Releases the events up to this id now, also if another call or instance has applied them. */
@@ -131,9 +129,8 @@ export class ProjectionHold {
     this.#wasHeld = stored.hold === true
     if (!this.#wasHeld || stored.source === undefined) return
     const { version, store } = this.#options
-    const topic = checkCursorTopics(stored.source.topics).name
-    const hasSameTopics = topic === checkCursorTopics(this.#source.topics).name
-    if (hasSameTopics || version !== stored.version) return
+    const topic = holdTopicsOf(stored.source)
+    if (topic === undefined || topic === this.#topics || version !== stored.version) return
     // A warning must not stop the projection, which may lack the right to list cursors.
     const cursors = await this.#log.cursors({ topic }).catch(() => [])
     if (!cursors.some((one) => one.hold && one.topic === topic && one.consumer === this.#name))
@@ -145,8 +142,8 @@ export class ProjectionHold {
 
   /** This version is about to replace that one. */
   succeeds({ source }: Progress): void {
-    const name = source && checkCursorTopics(source.topics).name
-    if (name !== checkCursorTopics(this.#source.topics).name) this.#earlierTopics = name
+    const name = source && holdTopicsOf(source)
+    if (name !== this.#topics) this.#earlierTopics = name
   }
 
   /** Another version moves the cursor from now on. */
@@ -217,7 +214,7 @@ export class ProjectionHold {
       if (isOwn) await this.#releaseEarlier()
       else this.succeeds(current)
       this.#place = { id, isOwn }
-    }
+    } else if (isOwn && this.#topics === undefined) await this.#releaseEarlier()
     if (isOwn) await this.#others.follow(current)
   }
 

@@ -4,19 +4,19 @@
  * the state drops that release. A hold without bounds stays, because somebody has asked for it.
  */
 import { type BasicLogApi, isGoetheError } from '@goethe/core'
-import { checkCursorTopics } from '@goethe/core/internal'
+import { holdTopicsOf } from './hold-topics.js'
 import type { Progress, Release, Source } from './versions.js'
 
 export class OtherHolds {
   readonly #log: BasicLogApi
-  readonly #ownTopics: string
+  readonly #ownTopics: string | undefined
   readonly #name: string
   /** The names of the topics whose cursors may exist. */
   readonly #known = new Set<string>()
 
-  constructor(log: BasicLogApi, { topics }: Source, name: string) {
+  constructor(log: BasicLogApi, source: Source, name: string) {
     this.#log = log
-    this.#ownTopics = checkCursorTopics(topics).name
+    this.#ownTopics = holdTopicsOf(source)
     this.#name = name
   }
 
@@ -27,8 +27,8 @@ export class OtherHolds {
   /** Call this before a transaction that may drop a release. */
   note({ releases }: Progress): void {
     for (const { source } of releases?.all ?? []) {
-      const { name } = checkCursorTopics(source.topics)
-      if (name !== this.#ownTopics) this.#known.add(name)
+      const name = holdTopicsOf(source)
+      if (name !== undefined && name !== this.#ownTopics) this.#known.add(name)
     }
   }
 
@@ -36,7 +36,7 @@ export class OtherHolds {
   async follow({ releases, source, lastId }: Progress): Promise<void> {
     const all = releases?.all ?? (source === undefined ? [] : [{ source, lastId }])
     for (const topic of this.#known) {
-      const users = all.filter((one) => checkCursorTopics(one.source.topics).name === topic)
+      const users = all.filter((one) => holdTopicsOf(one.source) === topic)
       try {
         await this.#settle(topic, users)
       } catch (error) {
