@@ -17,7 +17,8 @@ export function waitsForWorkersWarning(consumer: string, topics: string): string
   return warningText(
     'GOETHE_WAITS_FOR_WORKERS',
     `Consumer '${consumer}' of ${describeTopics(topics)} inherits the progress that this name has made with ` +
-      'other topics. It delivers no events until the workers with those topics have stopped',
+      'other topics. It delivers no events until the workers with those topics have stopped. ' +
+      "If both are meant to run, give it another name, or pass 'inheritProgress: false'",
   )
 }
 
