@@ -2,6 +2,7 @@
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
+import type { DeleteTopicOptions } from '../src/contract/api/topic-api.js'
 import { fold } from '../src/contract/decide/fold.js'
 import { assertEqual } from './assert.js'
 import { giveUp } from './give-up.js'
@@ -145,14 +146,33 @@ function ageTests({ test }: Suite): void {
 
   test('override no retention that somebody has set or lifted', async ({ log }) => {
     await log.setRetention('mails', { ageMs: dayMs })
-    await log.setRetention('mails/dead-letters', { count: 9 })
-    for (const retention of [{ count: 9 }, null]) {
+    for (const retention of [null, { count: 9 }, null]) {
+      await log.setRetention('mails/dead-letters', retention)
       await log.append('mails', 'bad')
       await giveUp(log, 'mails', 1)
-      assertEqual(await retentionOf(log, 'mails/dead-letters'), retention)
-      await log.setRetention('mails/dead-letters', null)
+      const expected = retention ?? { count: Number.MAX_SAFE_INTEGER }
+      assertEqual(await retentionOf(log, 'mails/dead-letters'), expected)
     }
   })
+
+  const deletions: [string, (lastId: bigint) => DeleteTopicOptions][] = [
+    ['a deletion', () => ({})],
+    ['a deletion with a condition', (lastId) => ({ lastId })],
+  ]
+  for (const [name, optionsOf] of deletions) {
+    test(`follow a new topic with the same name after ${name}`, async ({ log }) => {
+      for (const topic of ['mails', 'texts']) {
+        await log.setRetention(topic, { ageMs: 30 * dayMs })
+        if (topic === 'texts') await log.setRetention('texts/dead-letters', { ageMs: 9 * dayMs })
+        const { lastId } = await log.append(topic, 'bad')
+        await giveUp(log, topic, 1)
+        await log.deleteTopic(topic, optionsOf(lastId))
+        await log.setRetention(topic, { ageMs: dayMs })
+      }
+      assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: dayMs })
+      assertEqual(await retentionOf(log, 'texts/dead-letters'), { ageMs: 9 * dayMs })
+    })
+  }
 
   test('of a prefix take over the limits of their own topics', async ({ log }) => {
     await log.setRetention('a/1', { ageMs: dayMs })

@@ -121,6 +121,18 @@ function sparedTests({ test }: Suite): void {
     ['set', { count: Number.MAX_SAFE_INTEGER }],
     ['lifted', null],
   ]
+  test(
+    'outlive a trim by time after a lift, also if their topic has no retention',
+    { needs },
+    async (subject) => {
+      const { log, clock } = subject
+      await failJobs(log, ['kept'])
+      await log.setRetention(letters, null)
+      clock.advance(40 * dayMs)
+      assertEqual([await trimOld(subject), await textsIn(log, letters)], [1, ['kept']])
+    },
+  )
+
   for (const [name, retention] of retentions) {
     test(`outlive a trim by time if their retention is ${name}`, { needs }, async (subject) => {
       const { log, clock } = subject

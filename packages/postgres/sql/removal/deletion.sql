@@ -45,6 +45,8 @@ end $$;
 -- lock.
 create function goethe.drop_topic(of_topic text, now bigint) returns void language plpgsql as $$
 begin
+  -- Its dead letters would otherwise ignore the retention of a new topic with the same name.
+  perform goethe.pass_retention_on(of_topic, of_topic || '/dead-letters', null);
   delete from goethe.topics
   where topic = of_topic;
   if found then perform goethe.note_deletion(of_topic, now); end if;

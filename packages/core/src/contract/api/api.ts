@@ -247,7 +247,7 @@ export interface EventLogApi extends RetryApi {
    */
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean>
   /**
-   * Lists topic names in byte order: all of them, or one page with `limit`.
+   * Lists topic names in byte order: all of them, or one page with `limit`. The list has each `TOPIC/dead-letters` too.
    *
    * @example
    * for (const topic of await log.topics({ prefix: 'order' })) console.log(topic)
@@ -341,7 +341,8 @@ export interface EventLogApi extends RetryApi {
   waitForErasure(options?: ErasureOptions): Promise<void>
   /**
    * Replaces a topic's retention; null keeps all events. The log enforces retention periodically, by default every
-   * minute. A topic without events gets the retention with its first event.
+   * minute. A topic without events gets the retention with its first event. For a `TOPIC/dead-letters`, null is stored
+   * as the largest `count`, so that it stops following its topic.
    *
    * @example
    * // Permanently remove events once they are 30 days old.

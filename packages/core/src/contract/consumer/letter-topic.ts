@@ -25,6 +25,14 @@ export function letterRetention(source: Retention | null | undefined): Retention
   return { ...(ageMs !== undefined && { ageMs }), ...(bytes !== undefined && { bytes }) }
 }
 
+/**
+ * What a log stores for `setRetention`. A dead-letter topic without a retention can follow its topic, so a lifted one
+ * becomes a limit that no topic reaches. Earlier releases and exports understand that too.
+ */
+export function retentionToStore(topic: string, retention: Retention | null): Retention | null {
+  return retention ?? (topic.endsWith(lettersEnd) ? { count: Number.MAX_SAFE_INTEGER } : null)
+}
+
 /** False if somebody has set or lifted the retention of a `TOPIC/dead-letters`, so that the limits of its topic no longer apply. */
 export function followsSource(
   letters: Retention | null | undefined,

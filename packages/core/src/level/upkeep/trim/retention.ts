@@ -24,21 +24,56 @@ export async function storeRetention(
     async () => {
       const before = (await retentionOf(context, topic)) ?? null
       isNew = !isSameRetention(retention, before)
-      const [old, next] = [letterRetention(before), letterRetention(retention)]
-      if (!isSameRetention(old, next)) {
-        // A consumer of dead letters makes dead letters too.
-        for (let letters = letterTopicOf(topic); ; letters = letterTopicOf(letters)) {
-          const own = await retentionOf(context, letters)
-          if (own === undefined || !isSameRetention(own, old)) break
-          stored.set(letters, next)
-        }
-      }
+      await addFollowers(context, stored, topic, before, retention)
       return operationsOf(context, stored)
     },
     // A program that has started on an empty log must not keep a backup out of it.
     () => (isNew && context.lastId() > 0n ? 'edit' : undefined),
   )
   return stored
+}
+
+/**
+ * Lets `remove` delete a topic, whose retention goes with it. Its dead-letter topic follows, or else it would seem to have
+ * a retention of its own, and would ignore that of a new topic with the same name.
+ */
+export async function deleteWithRetention(
+  context: TrimContext,
+  topic: string,
+  remove: () => Promise<void>,
+): Promise<Stored> {
+  const stored: Stored = new Map()
+  const before = (await retentionOf(context, topic)) ?? null
+  await remove()
+  // Most deletions change nothing here, and must not cost another commit.
+  if (letterRetention(before) === null) return stored
+  if ((await retentionOf(context, letterTopicOf(topic))) === undefined) return stored
+  await context.committer.change(
+    async () => {
+      await addFollowers(context, stored, topic, before, await retentionOf(context, topic))
+      return operationsOf(context, stored)
+    },
+    () => (stored.size > 0 ? 'edit' : undefined),
+  )
+  return stored
+}
+
+/** Adds the dead-letter topics that follow a change of a topic's retention. */
+async function addFollowers(
+  context: TrimContext,
+  stored: Stored,
+  topic: string,
+  before: Retention | null,
+  after: Retention | null | undefined,
+): Promise<void> {
+  const [old, next] = [letterRetention(before), letterRetention(after)]
+  if (isSameRetention(old, next)) return
+  // A consumer of dead letters makes dead letters too.
+  for (let letters = letterTopicOf(topic); ; letters = letterTopicOf(letters)) {
+    const own = await retentionOf(context, letters)
+    if (own === undefined || !isSameRetention(own, old)) return
+    stored.set(letters, next)
+  }
 }
 
 /** Lets `write` append a dead letter of `source` to the default topic, and resolves with that topic. */
