@@ -11,7 +11,7 @@ console.log(may.map(({ data }) => data)) //=> [ 'Stella' ]
 const nearest = await log.seek('orders', '-1h', { nearest: 'closest' })
 console.log(nearest?.data) //=> Faust
 
-// A cursor continues after its last commit. Run this again, and you get Egmont.
+// A cursor continues after its last commit. A second run appends again, and gets Egmont.
 const cursor = log.cursor('orders', 'billing')
 for await (const event of cursor.read({ limit: 1 })) {
   console.log(event.data) //=> Faust
