@@ -92,6 +92,7 @@ function followerLog(): EventLogApi {
           log.deleteTopic(given[0], withoutIndex(...given))
       if (name === 'cursor')
         return (...given: Parameters<typeof log.cursor>) => withErrorsOfClient(log.cursor(...given))
+      if (name === 'trim' || name === 'redact') return withErrorsOfClient(log)[name]
       // Clients send consumers to the leader themselves, and then read there. These reads stay with the follower,
       // so they wait until it has what the consumers wrote.
       hasConsumed ||= name === 'consumer'
@@ -107,7 +108,7 @@ function followerLog(): EventLogApi {
   })
 }
 
-/** A follower passes the leader's refusal of a move on as GOETHE_INVALID_ARGUMENT. A client makes an ArgumentError of it. */
+/** A follower passes the leader's refusal of a move or a removal on as GOETHE_INVALID_ARGUMENT. A client makes an ArgumentError of it. */
 function withErrorsOfClient<Target extends object>(target: Target): Target {
   return new Proxy(target, {
     get(_, name) {
@@ -116,7 +117,7 @@ function withErrorsOfClient<Target extends object>(target: Target): Target {
       return (...given: unknown[]) => {
         const result = value.apply(target, given)
         if (name === 'read') return withErrorsOfClient(result)
-        if (name !== 'seek' && name !== 'toArray') return result
+        if (!['seek', 'toArray', 'trim', 'redact'].includes(name as string)) return result
         return result.catch((error: Error) => {
           throw isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')
             ? new ArgumentError(error.message)
