@@ -160,16 +160,22 @@ function ageTests({ test }: Suite): void {
     ['a deletion with a condition', (lastId) => ({ lastId })],
   ]
   for (const [name, optionsOf] of deletions) {
-    test(`follow a new topic with the same name after ${name}`, async ({ log }) => {
+    test(`keep their limit after ${name}, and follow a new topic with that name`, async ({
+      log,
+    }) => {
       for (const topic of ['mails', 'texts']) {
         await log.setRetention(topic, { ageMs: 30 * dayMs })
         if (topic === 'texts') await log.setRetention('texts/dead-letters', { ageMs: 9 * dayMs })
         const { lastId } = await log.append(topic, 'bad')
         await giveUp(log, topic, 1)
+        await giveUp(log, `${topic}/dead-letters`, 1, 'alerts')
         await log.deleteTopic(topic, optionsOf(lastId))
+        const { ageMs } = (await log.describe(`${topic}/dead-letters`)).retention ?? {}
+        assertEqual(ageMs, (topic === 'texts' ? 9 : 30) * dayMs)
         await log.setRetention(topic, { ageMs: dayMs })
       }
       assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: dayMs })
+      assertEqual(await retentionOf(log, 'mails/dead-letters/dead-letters'), { ageMs: dayMs })
       assertEqual(await retentionOf(log, 'texts/dead-letters'), { ageMs: 9 * dayMs })
     })
   }

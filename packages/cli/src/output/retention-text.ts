@@ -1,8 +1,9 @@
 import type { Retention } from '@goethe/core'
-import { durationInWords, formatCount, formatSize } from '@goethe/core/internal'
+import { durationInWords, formatCount, formatSize, withoutMark } from '@goethe/core/internal'
 
 /** Describes what a topic keeps, as the end of a sentence. */
-export function retentionText(retention: Retention | null): string {
+export function retentionText(stored: Retention | null): string {
+  const retention = withoutMark(stored)
   if (retention === null) return 'keeps everything'
   const { ageMs, bytes, count } = retention
   const bounds = [

@@ -1,3 +1,4 @@
+import { withoutMark } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
@@ -35,7 +36,7 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
   const isCurrent = !may('read', topic) || (description !== undefined && problem === undefined)
   const [typed, setTyped] = useState<{ [Name in keyof Retention]?: string }>({})
   const texts = limits.map(({ name, print }) => {
-    const value = description?.retention?.[name]
+    const value = withoutMark(description?.retention ?? null)?.[name]
     return typed[name] ?? (value === undefined ? '' : print(value))
   })
   const parsed = limits.map(({ parse }, at) => (texts[at]!.trim() ? parse(texts[at]!) : undefined))
@@ -89,7 +90,7 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
 }
 
 export function retentionText(retention: Retention | null): string {
-  const { ageMs, bytes, count } = retention ?? {}
+  const { ageMs, bytes, count } = withoutMark(retention) ?? {}
   const parts = [
     ageMs === undefined ? [] : durationInWords(ageMs),
     bytes === undefined ? [] : sizeText(bytes),

@@ -45,8 +45,11 @@ end $$;
 -- lock.
 create function goethe.drop_topic(of_topic text, now bigint) returns void language plpgsql as $$
 begin
-  -- Its dead letters would otherwise ignore the retention of a new topic with the same name.
-  perform goethe.pass_retention_on(of_topic, of_topic || '/dead-letters', null);
+  -- Dead letters that have followed the topic will follow a new one with its name.
+  update goethe.topics
+  set retention = retention || goethe.orphan_mark()
+  where topic = of_topic || '/dead-letters'
+    and retention = goethe.letter_retention(goethe.retention_of(of_topic));
   delete from goethe.topics
   where topic = of_topic;
   if found then perform goethe.note_deletion(of_topic, now); end if;

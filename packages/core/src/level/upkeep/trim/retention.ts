@@ -1,6 +1,11 @@
 /** Stores the retention of topics, and passes it on to their default dead-letter topics. */
 import type { Retention } from '../../../contract/api/topic-api.js'
-import { letterRetention, letterTopicOf } from '../../../contract/consumer/letter-topic.js'
+import {
+  followsSource,
+  letterRetention,
+  letterTopicOf,
+  orphanedRetention,
+} from '../../../contract/consumer/letter-topic.js'
 import { encodeTopicRecord, isSameRetention } from '../../../contract/format/topic-record.js'
 import type { StoreOperation } from '../../store/store.js'
 import type { TrimContext } from '../trim-context.js'
@@ -33,47 +38,43 @@ export async function storeRetention(
   return stored
 }
 
-/**
- * Lets `remove` delete a topic, whose retention goes with it. Its dead-letter topic follows, or else it would seem to have
- * a retention of its own, and would ignore that of a new topic with the same name.
- */
+/** Lets `remove` delete a topic. A dead-letter topic that has followed it keeps its limits, and will follow a new topic with that name. */
 export async function deleteWithRetention(
   context: TrimContext,
   topic: string,
   remove: () => Promise<void>,
-): Promise<Stored> {
-  const stored: Stored = new Map()
-  const before = (await retentionOf(context, topic)) ?? null
+): Promise<void> {
+  const inherited = letterRetention(await retentionOf(context, topic))
   await remove()
+  const stored: Stored = new Map()
+  const letters = letterTopicOf(topic)
   // Most deletions change nothing here, and must not cost another commit.
-  if (letterRetention(before) === null) return stored
-  if ((await retentionOf(context, letterTopicOf(topic))) === undefined) return stored
+  if (inherited === null || (await context.states.load(letters)).record === undefined) return
   await context.committer.change(
     async () => {
-      await addFollowers(context, stored, topic, before, await retentionOf(context, topic))
+      if (isSameRetention((await retentionOf(context, letters)) ?? null, inherited))
+        stored.set(letters, orphanedRetention(inherited))
       return operationsOf(context, stored)
     },
     () => (stored.size > 0 ? 'edit' : undefined),
   )
-  return stored
 }
 
-/** Adds the dead-letter topics that follow a change of a topic's retention. */
+/** Adds the dead-letter topics that follow a change of a topic's retention. A consumer of dead letters makes dead letters too. */
 async function addFollowers(
   context: TrimContext,
   stored: Stored,
   topic: string,
   before: Retention | null,
-  after: Retention | null | undefined,
+  after: Retention | null,
 ): Promise<void> {
-  const [old, next] = [letterRetention(before), letterRetention(after)]
-  if (isSameRetention(old, next)) return
-  // A consumer of dead letters makes dead letters too.
-  for (let letters = letterTopicOf(topic); ; letters = letterTopicOf(letters)) {
-    const own = await retentionOf(context, letters)
-    if (own === undefined || !isSameRetention(own, old)) return
-    stored.set(letters, next)
-  }
+  const inherited = letterRetention(after)
+  if (isSameRetention(letterRetention(before), inherited)) return
+  const letters = letterTopicOf(topic)
+  const own = await retentionOf(context, letters)
+  if (own === undefined || !followsSource(own, before)) return
+  stored.set(letters, inherited)
+  await addFollowers(context, stored, letters, own, inherited)
 }
 
 /** Lets `write` append a dead letter of `source` to the default topic, and resolves with that topic. */
