@@ -207,10 +207,12 @@ export function lifecycleTests({ group, test }: Suite): void {
       const first = nextOf(iterator)
       await log.append('a', payload('1'))
       await first
-      const next = assertRejects('GOETHE_WRITE_FAILED', iterator.next())
+      const code = codeOfEndedWaits(database)
+      const next = assertRejects(code, iterator.next())
       const restore = failWrites(database)
       await assertRejects('GOETHE_WRITE_FAILED', log.append('a', payload('2')))
       restore()
+      if (code === 'GOETHE_CLOSED') await log.close()
       await next
     })
 
@@ -218,21 +220,25 @@ export function lifecycleTests({ group, test }: Suite): void {
       const { log, database } = subject
       await log.append('a', payload('1'))
       const worker = log.consumer('a', 'mailer')
+      const code = codeOfEndedWaits(database)
       const running = assertRejects(
-        'GOETHE_WRITE_FAILED',
+        code,
         worker.run(() => undefined),
       )
       await worker.idle()
       const restore = failWrites(database)
       await assertRejects('GOETHE_WRITE_FAILED', log.append('b', payload('2')))
       restore()
+      if (code === 'GOETHE_CLOSED') await log.close()
       await running
-      await assertRejects(
-        'GOETHE_WRITE_FAILED',
-        log.consumer('a', 'other').run(() => undefined),
-      )
+      await assertRejects(code, () => log.consumer('a', 'other').run(() => undefined))
     })
   })
+}
+
+/** A member of a cluster keeps those who wait after a failed write, until it closes the log to open it again. */
+function codeOfEndedWaits(database: TestDatabase): string {
+  return 'localCopy' in rootOf(database).root ? 'GOETHE_CLOSED' : 'GOETHE_WRITE_FAILED'
 }
 
 /** Makes every batch of the database's root fail until it is taken back. */
