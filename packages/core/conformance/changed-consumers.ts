@@ -63,6 +63,8 @@ function defaultTests({ test }: Suite): void {
   })
 
   test('keeps the backlog of a program that first waits until it is idle', async ({ log }) => {
+    // Without an event, a worker over HTTP could be idle and close before its first request has arrived.
+    await appendTexts(log, 'digests', 'done')
     await work(log, ['videos', 'digests'])
     await appendTexts(log, 'videos', 'first')
     const watcher = log.consumer('videos', 'mailer', { from: 'end' })
