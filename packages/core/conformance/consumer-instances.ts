@@ -15,6 +15,11 @@ export function start(
   return { consumer, deliveries: iterate(consumer) }
 }
 
+/** Call this before the clock moves. A server may start a timeout only when it hears that the program has begun. */
+export async function untilRunning(log: EventLogApi): Promise<void> {
+  while ((await log.describeConsumer(topic, 'mailer')).running.length === 0);
+}
+
 /** Whether a delivery has come, by the time that the log has answered some calls. */
 export async function hasCome(log: EventLogApi, next: Promise<unknown>): Promise<boolean> {
   let came = false

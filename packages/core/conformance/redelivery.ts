@@ -1,6 +1,14 @@
 /** The cases of events that a consumer does not acknowledge. They come again, until they become dead letters. */
 import { assert, assertEqual, assertRejects } from './assert.js'
-import { dead, hasCome, seenBy, sequencesOf, start, topic } from './consumer-instances.js'
+import {
+  dead,
+  hasCome,
+  seenBy,
+  sequencesOf,
+  start,
+  topic,
+  untilRunning,
+} from './consumer-instances.js'
 import type { Suite } from './suite.js'
 import {
   abortController,
@@ -97,6 +105,7 @@ export function redeliveryTests({ group, test }: Suite): void {
       await log.append(topic, numbered('o', 1))
       const { deliveries } = start(log, { ackTimeoutMs: 1000 })
       const first = await nextOf(deliveries)
+      await untilRunning(log)
       const next = nextOf(deliveries)
       clock.advance(1001)
       const second = await next
@@ -390,8 +399,7 @@ export function redeliveryTests({ group, test }: Suite): void {
       await log.append(topic, [payload('bad'), payload('good')])
       const { deliveries } = start(log, { ...dead, ackTimeoutMs: 1000, maxInFlight: 1 })
       await nextOf(deliveries)
-      // A server may start the timeout only when it hears that the program has begun.
-      while ((await log.describeConsumer(topic, 'mailer')).running.length === 0);
+      await untilRunning(log)
       for (const expected of ['bad', 'good']) {
         const next = nextOf(deliveries)
         clock.advance(1001)
