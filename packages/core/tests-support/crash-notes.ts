@@ -34,3 +34,6 @@ export interface CrashDatabase extends Database {
 }
 
 export type Projection = Database & { get(key: string): Promise<number | undefined> }
+
+/** Each kill interrupts the same jobs again, whose default backoff would soon last for minutes. */
+export const withoutBackoff = { retryDelayMs: 1, retryDelayMsMax: 1 }

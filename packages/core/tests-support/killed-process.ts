@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { CrashDatabase, CrashPayload, Note } from './crash-notes.js'
-import { consumedTopic, projectedTopic } from './crash-notes.js'
+import { consumedTopic, projectedTopic, withoutBackoff } from './crash-notes.js'
 import { problemsOf } from './problems.js'
 import type { Random } from './random.js'
 import { assertForSeeds, randomTimeout } from './seeds.js'
@@ -165,7 +165,10 @@ async function checkConsumer(log: EventLog, notes: readonly Note[]): Promise<voi
   const acknowledged = new Set<number>()
   for (const note of notes) if (note.type === 'acknowledged') acknowledged.add(note.sequence)
   const lag = await log.cursor(consumedTopic, 'worker').lag()
-  await using consumer = log.consumer(consumedTopic, 'worker', { maxInFlight: 10_000 })
+  await using consumer = log.consumer(consumedTopic, 'worker', {
+    ...withoutBackoff,
+    maxInFlight: 10_000,
+  })
   let left = lag
   if (left === 0) return
   for await (const { event } of consumer) {

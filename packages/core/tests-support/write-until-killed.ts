@@ -13,6 +13,7 @@ import {
   type Projection,
   consumedTopic,
   projectedTopic,
+  withoutBackoff,
 } from './crash-notes.js'
 import { Random } from './random.js'
 
@@ -89,7 +90,7 @@ async function project(): Promise<void> {
 }
 
 async function consume(): Promise<void> {
-  for await (const { event, ack } of log.consumer(consumedTopic, 'worker')) {
+  for await (const { event, ack } of log.consumer(consumedTopic, 'worker', withoutBackoff)) {
     if (random.chance(0.05)) continue
     void ack().then(() => {
       line({ type: 'acknowledged', sequence: event.sequence })
