@@ -1,5 +1,5 @@
 // Runs in the browser: the conformance suite on IndexedDB, one test at a time.
-import { collectTests, storeConformance } from '@goethe/core/conformance'
+import { collectTests, storeConformance } from '../../packages/core/conformance'
 import { BrowserLevel } from 'browser-level'
 import { runOnRequest } from './test-runner'
 

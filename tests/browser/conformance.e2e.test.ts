@@ -1,5 +1,5 @@
 // Runs the conformance suite on IndexedDB in a real browser. Each of its tests is a test here.
-import { collectTests, storeConformance } from '@goethe/core/conformance'
+import { collectTests, storeConformance } from '../../packages/core/conformance'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { hasChromium } from './chromium'
 import { SuitePage } from './suite-page'

@@ -1,5 +1,5 @@
 // Runs in the browser: tests that a page has collected. suite-page.ts is the other side.
-import type { DeclaredTest } from '@goethe/core/conformance'
+import type { DeclaredTest } from '../../packages/core/conformance'
 
 /** Calls a function that the test file has given to `SuitePage.open`. */
 export async function callNode<Result>(name: string, argument: string): Promise<Result> {

@@ -1,6 +1,6 @@
 // Runs in the browser: the conformance suite on a log behind a server, one test at a time.
 import type { EventLogApi } from '@goethe/core'
-import { type OpenedLog, collectTests, eventLogConformance } from '@goethe/core/conformance'
+import { type OpenedLog, collectTests, eventLogConformance } from '../../packages/core/conformance'
 import { connect } from 'goethe/web'
 import { callNode, runOnRequest } from './test-runner'
 

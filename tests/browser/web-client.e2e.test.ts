@@ -1,7 +1,7 @@
 // Runs the conformance suite on the client for browsers, in a page that uses a server. Each of its
 // tests is a test here.
 import { rm } from 'node:fs/promises'
-import { collectTests, eventLogConformance } from '@goethe/core/conformance'
+import { collectTests, eventLogConformance } from '../../packages/core/conformance'
 import { type Server, defaultConfig, startServer } from '@goethe/server'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { withoutHeavyCases } from '../../packages/core/tests-support/samples'
