@@ -3,7 +3,8 @@
  * cursor moves only after a transaction, and so a crash leaves it holding too much instead of too little.
  *
  * Without the option, the hold is bounded. A projection that may only read must still work, so a failure of that hold is
- * no error. Neither is a list of topics that is too long for a cursor. It excuses no trim either, because events can go in spite of it.
+ * no error. It excuses no trim either, because events can go in spite of it. A list of topics that is too long for a
+ * cursor gets no such hold.
  */
 import { type AbortSignalLike, type BasicLogApi, isGoetheError } from '@goethe/core'
 import { Serial, excuseHold, holdOfProjection, onAbort, warn } from '@goethe/core/internal'
