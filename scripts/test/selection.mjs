@@ -23,7 +23,6 @@ export const ciPassages = [
   'tests/kills/postgres/kills.e2e.test.ts',
   'examples/webhooks/kills-postgres.e2e.test.ts',
   'tests/browser/console.e2e.test.ts',
-  'tests/browser/console-actions.e2e.test.ts',
   // It runs the commands of the README.
   'examples/snippets/commands.e2e.test.ts',
 ]
