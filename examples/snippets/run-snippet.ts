@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished } from 'vitest'
-import { PostgresServer } from '../../packages/postgres/tests-support/postgres-server.js'
+import {
+  PostgresServer,
+  copyTemplate,
+} from '../../packages/postgres/tests-support/postgres-server.js'
 import { runServer } from './running-server.js'
 
 /** Runs a snippet in an empty directory. It must print what its `//=>` comments announce, and no warning. */
@@ -12,7 +15,9 @@ export async function assertSnippetRuns(path: string): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'goethe-snippet-'))
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }))
   await using server = basename(path).startsWith('client') ? await runServer() : undefined
-  await using postgres = needsPostgres(path) ? await PostgresServer.start() : undefined
+  await using postgres = needsPostgres(path)
+    ? await PostgresServer.start([], copyTemplate)
+    : undefined
   const { stdout, stderr } = await promisify(execFile)(process.execPath, [path], {
     cwd: directory,
     env: {

@@ -40,8 +40,9 @@ export function describeEachLog(
 
   describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
     const database = useDatabase()
-    beforeEach(() => {
-      onPlace(['--postgres', database.server.address, '--postgres-schema', database.newSchema()])
+    beforeEach(async () => {
+      const schema = await database.unusedSchema()
+      onPlace(['--postgres', database.server.address, '--postgres-schema', schema])
     })
     defineTests()
   })

@@ -1,9 +1,9 @@
 import { connect } from '@goethe/client'
 import type { EventLogApi } from '@goethe/core'
-import { afterAll } from 'vitest'
 import { TestServer, memoryLog } from '../../client/tests-support/test-server.js'
 import { openPostgresLog } from '../../postgres/src/index.js'
-import { PostgresServer, hasPostgres } from '../../postgres/tests-support/postgres-server.js'
+import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
+import { useDatabase } from '../../postgres/tests-support/test-database.js'
 
 interface OpenedLog extends AsyncDisposable {
   readonly log: EventLogApi
@@ -33,14 +33,12 @@ export const logs: Readonly<Record<string, () => Promise<OpenedLog>>> = {
 /** Adds a log in PostgreSQL, if that is installed. The tests of the calling file share one server. */
 export function useLogs(): typeof logs {
   if (!hasPostgres) return logs
-  let server: Promise<PostgresServer> | undefined
-  let count = 0
-  afterAll(async () => (await server)?.[Symbol.asyncDispose]())
+  const database = useDatabase()
   return {
     ...logs,
     'a log in PostgreSQL': async () => {
-      const { address } = await (server ??= PostgresServer.start())
-      const log = await openPostgresLog(address, { schema: `log_${++count}` })
+      const schema = await database.unusedSchema()
+      const log = await openPostgresLog(database.server.address, { schema })
       return { log: log as unknown as EventLogApi, [Symbol.asyncDispose]: () => log.close() }
     },
   }

@@ -6,11 +6,8 @@ import type { TestDatabase } from './test-database.js'
 const setUp = `
   create table public.broken_queues (cursor text, has_sound_floors boolean, has_sound_keys boolean);
 
-  create function public.watch_queues() returns event_trigger language plpgsql as $watch$
-  declare
-    log_schema text := (select schema_name from pg_event_trigger_ddl_commands() where object_identity like '%.floors' limit 1);
+  create function public.watch_log(log_schema text) returns void language plpgsql as $watch$
   begin
-    if log_schema is null then return; end if;
     execute format($sql$
       create function public.%1$I() returns trigger language plpgsql
       set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
@@ -26,9 +23,15 @@ const setUp = `
         for each row execute function public.%1$I()$sql$, log_schema);
   end $watch$;
 
-  create event trigger watch_queues on ddl_command_end when tag in ('CREATE TABLE') execute function public.watch_queues()`
+  create function public.watch_new_log() returns event_trigger language plpgsql as $watch$
+  begin
+    perform public.watch_log(schema_name) from pg_event_trigger_ddl_commands() where object_identity like '%.floors' limit 1;
+  end $watch$;
 
-/** Checks all logs that the tests of a file create. Tests that count pages or rows cannot use it. */
+  select public.watch_log(schemaname) from pg_tables where tablename = 'floors';
+  create event trigger watch_new_log on ddl_command_end when tag in ('CREATE TABLE') execute function public.watch_new_log()`
+
+/** Checks all logs that the tests of a file use. Tests that count pages or rows cannot use it. */
 export function checkQueues(database: TestDatabase): void {
   beforeAll(async () => void (await database.pool.query(setUp)))
   // An exception would keep the other hooks from closing the logs.

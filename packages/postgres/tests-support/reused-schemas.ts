@@ -26,17 +26,25 @@ export class ReusedSchemas {
     return schema
   }
 
-  /** Leaves only the rows that a new log has. */
   async giveBack(pool: PostgresPool, schema: string): Promise<void> {
-    const sql = this.#sqlOf({ schema })
-    const tables = [...sql.matchAll(/^create (?:unlogged )?table (\S+)/gm)].map(([, name]) => name)
-    const deletions = tables.reverse().map((table) => `delete from ${table};`)
-    const firstRows = sql.includes('add_first_rows')
-      ? [`perform "${schema}".add_first_rows(jsonb_build_object('openedLog', gen_random_uuid()));`]
-      : sql.match(/^insert into [^;]+;/gm)!
-    await run(pool, `do $$ begin ${[...deletions, ...firstRows].join('\n')} end $$`)
+    await resetLog(pool, schema, this.#sqlOf)
     this.#free.push(schema)
   }
+}
+
+/** Leaves only the rows that a new log has. */
+export async function resetLog(
+  pool: PostgresPool,
+  schema: string,
+  sqlOf: typeof schemaSql = schemaSql,
+): Promise<void> {
+  const sql = sqlOf({ schema })
+  const tables = [...sql.matchAll(/^create (?:unlogged )?table (\S+)/gm)].map(([, name]) => name)
+  const deletions = tables.reverse().map((table) => `delete from ${table};`)
+  const firstRows = sql.includes('add_first_rows')
+    ? [`perform "${schema}".add_first_rows(jsonb_build_object('openedLog', gen_random_uuid()));`]
+    : sql.match(/^insert into [^;]+;/gm)!
+  await run(pool, `do $$ begin ${[...deletions, ...firstRows].join('\n')} end $$`)
 }
 
 async function run(pool: PostgresPool, sql: string): Promise<void> {

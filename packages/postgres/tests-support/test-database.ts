@@ -1,19 +1,24 @@
 /** A database for the tests of one file, in which each log gets a schema of its own. */
 import { Pool, type PoolConfig } from 'pg'
-import { afterAll, afterEach, beforeAll } from 'vitest'
+import { afterEach, beforeAll } from 'vitest'
 import {
   type PostgresLog,
   type PostgresLogOptions,
   type PostgresPool,
   openPostgresLog,
 } from '../src/index.js'
-import { PostgresServer, copyTemplate } from './postgres-server.js'
+import { copyEmptyLogs, emptyLogs } from './empty-logs.js'
+import { PostgresServer } from './postgres-server.js'
+import { resetLog } from './reused-schemas.js'
 
 export interface TestDatabase {
   readonly server: PostgresServer
   /** A pool that lasts for the whole file. */
   readonly pool: Pool
+  /** The name of a schema that does not exist yet. */
   newSchema(): string
+  /** The name for a new log, whose schema may exist already. This is faster, unless the creation is what you test. */
+  unusedSchema(): Promise<string>
   /** Another pool, which ends with the test. */
   newPool(config?: PoolConfig): Pool
   /** Opens a log that closes with the test. It is a new one, unless the options name a schema. */
@@ -25,25 +30,38 @@ export function useDatabase(settings: readonly string[] = []): TestDatabase {
   let server: PostgresServer
   let pool: Pool
   let schemas = 0
-  let schemasOfConnections = 0
+  let hasUsedNewSchema = false
   const logs: PostgresLog[] = []
   const pools: Pool[] = []
+  const unused = [...emptyLogs]
   beforeAll(async () => {
-    server = await PostgresServer.start(settings, copyTemplate)
+    server = await PostgresServer.start(settings, copyEmptyLogs)
     pool = new Pool({ connectionString: server.address }).on('error', () => undefined)
+    // Unlike `afterAll`, this runs after every clean-up of the tests.
+    return async () => {
+      await pool.end()
+      await server[Symbol.asyncDispose]()
+    }
   })
   afterEach(async () => {
     await Promise.all(logs.splice(0).map((log) => log.close()))
     await Promise.all(pools.splice(0).map((other) => other.end()))
-    if (schemas === schemasOfConnections) return
-    schemasOfConnections = schemas
+    if (!hasUsedNewSchema) return
+    hasUsedNewSchema = false
     await closeIdleConnections(pool)
   })
-  afterAll(async () => {
-    await pool.end()
-    await server[Symbol.asyncDispose]()
-  })
-  const newSchema = (): string => `log_${++schemas}`
+  function newSchema(): string {
+    hasUsedNewSchema = true
+    return `log_${++schemas}`
+  }
+  async function unusedSchema(): Promise<string> {
+    const schema = unused.shift()
+    if (schema === undefined) return newSchema()
+    hasUsedNewSchema = true
+    // Rows that another server has written would look like a restart.
+    await resetLog(pool, schema)
+    return schema
+  }
   return {
     get server() {
       return server
@@ -52,13 +70,15 @@ export function useDatabase(settings: readonly string[] = []): TestDatabase {
       return pool
     },
     newSchema,
+    unusedSchema,
     newPool(config) {
       const other = new Pool({ connectionString: server.address, ...config })
       pools.push(other.on('error', () => undefined))
       return other
     },
     async open(options = {}, ownPool = pool) {
-      const { schema = newSchema() } = options
+      // Another pool may have another role or server, so its log creates its own schema.
+      const schema = options.schema ?? (ownPool === pool ? await unusedSchema() : newSchema())
       const log = await openPostgresLog(ownPool, { ...options, schema })
       logs.push(log)
       return Object.assign(log, { schema })

@@ -1,10 +1,7 @@
 /** Runs the same tests against a server on a directory and a server on PostgreSQL. */
-import { beforeAll, describe } from 'vitest'
-import {
-  PostgresServer,
-  copyTemplate,
-  hasPostgres,
-} from '../../postgres/tests-support/postgres-server.js'
+import { describe } from 'vitest'
+import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
+import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { type LimitedServer, startLimitedServer } from './limited-server.js'
 import { type TestServer, type TestServerOptions, startTestServer } from './test-server.js'
 
@@ -21,27 +18,21 @@ export function onEachStore(declareTests: (store: TestStore) => void): void {
   })
 
   describe.skipIf(!hasPostgres)('on PostgreSQL', () => {
-    let database: PostgresServer
-    let schemas = 0
-    beforeAll(async () => {
-      database = await PostgresServer.start([], copyTemplate)
-      // Unlike `afterAll`, this runs after every clean-up of the tests.
-      return () => database[Symbol.asyncDispose]()
-    })
-    const inDatabase = (options: TestServerOptions = {}): TestServerOptions => ({
+    const database = useDatabase()
+    const inDatabase = async (options: TestServerOptions = {}): Promise<TestServerOptions> => ({
       ...options,
       flags: {
         data: undefined,
         durability: undefined,
-        postgres: database.address,
-        postgresSchema: `log_${++schemas}`,
+        postgres: database.server.address,
+        postgresSchema: await database.unusedSchema(),
         ...options.flags,
       },
     })
     declareTests({
       isPostgres: true,
-      startTestServer: (options) => startTestServer(inDatabase(options)),
-      startLimitedServer: (options) => startLimitedServer(inDatabase(options)),
+      startTestServer: async (options) => startTestServer(await inDatabase(options)),
+      startLimitedServer: async (options) => startLimitedServer(await inDatabase(options)),
     })
   })
 }
