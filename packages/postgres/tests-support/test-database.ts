@@ -77,7 +77,8 @@ export function useDatabase(settings: readonly string[] = []): TestDatabase {
       return other
     },
     async open(options = {}, ownPool = pool) {
-      const schema = options.schema ?? (await unusedSchema())
+      // Another pool may have another role or server, so its log creates its own schema.
+      const schema = options.schema ?? (ownPool === pool ? await unusedSchema() : newSchema())
       const log = await openPostgresLog(ownPool, { ...options, schema })
       logs.push(log)
       return Object.assign(log, { schema })
