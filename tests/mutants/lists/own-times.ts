@@ -51,6 +51,22 @@ export const mutants: Mutant[] = [
     title: 'until its time is old too',
   },
   {
+    name: 'a trim by time takes a young event whose write ends during the trim',
+    promise: 'Acknowledged events are stored',
+    file: `${contract}/time/time-trims.ts`,
+    before: 'if (isInOrder) return lower(id, endId)',
+    after: 'if (isInOrder) return id',
+    tests: ['packages/core/src/level/upkeep/trim/time-races.test.ts'],
+  },
+  {
+    name: 'retention takes a young event whose write ends during its run',
+    promise: 'Acknowledged events are stored',
+    file: `${contract}/time/time-trims.ts`,
+    before: 'let keptId = lower(id, endId)',
+    after: 'let keptId = id',
+    tests: ['packages/core/src/level/upkeep/trim/time-races.test.ts'],
+  },
+  {
     name: 'a recurrence starts anew although the wrong clock has not reached it',
     promise: 'Scheduled events come once',
     file: `${contract}/schedule/wrong-clock.ts`,
