@@ -92,9 +92,8 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
       options,
     )
     const callAtOnce = () => Promise.all(Array.from({ length: 10 }, () => log.topics()))
-    await callAtOnce()
-    // The first connection can serve all calls before the second one has logged in.
-    await expect.poll(() => sessions("application_name = 'small'")).toBeGreaterThan(1)
+    // If the first connection has served all calls before the server refuses TLS to the second, that one does not try again.
+    while ((await sessions("application_name = 'small'")) < 2) await callAtOnce()
     await callAtOnce()
     expect(await sessions("application_name = 'small'")).toBe(2)
     await expect(openPostgresLog(database.pool, options)).rejects.toThrow('needs an address')
