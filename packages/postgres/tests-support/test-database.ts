@@ -77,8 +77,7 @@ export function useDatabase(settings: readonly string[] = []): TestDatabase {
       return other
     },
     async open(options = {}, ownPool = pool) {
-      // Another pool may have another role or server, so its log creates its own schema.
-      const schema = options.schema ?? (ownPool === pool ? await unusedSchema() : newSchema())
+      const schema = options.schema ?? (await unusedSchema())
       const log = await openPostgresLog(ownPool, { ...options, schema })
       logs.push(log)
       return Object.assign(log, { schema })

@@ -390,8 +390,8 @@ describe('on a server', () => {
 
 describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
   const database = useDatabase()
-  beforeEach(() => {
-    const schema = database.newSchema()
+  beforeEach(async () => {
+    const schema = await database.unusedSchema()
     place = {
       environment: { GOETHE_POSTGRES: database.server.address, GOETHE_POSTGRES_SCHEMA: schema },
       open: () => database.open({ schema }),

@@ -128,7 +128,7 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
     const clients = countedClients()
     const connectionString = database.server.address.replace('postgres@', 'few@')
     const log = await database.open(
-      {},
+      { schema: database.newSchema() },
       database.newPool({ connectionString, Client: clients.Client }),
     )
     const call = async (): Promise<void> => {

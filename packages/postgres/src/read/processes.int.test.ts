@@ -10,7 +10,7 @@ describe.skipIf(!hasPostgres)('several processes', () => {
   const database = useDatabase()
 
   async function processes(count: number) {
-    const schema = database.newSchema()
+    const schema = await database.unusedSchema()
     return Promise.all(
       range(count).map(() => database.open({ schema }, database.newPool({ max: 1 }))),
     )

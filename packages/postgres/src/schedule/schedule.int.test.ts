@@ -96,12 +96,13 @@ describe.skipIf(!hasPostgres)('scheduled events in PostgreSQL', () => {
   test('a scheduled event does not keep the process alive', async () => {
     // The timers of idle connections belong to the pool.
     const pool = database.newPool({ idleTimeoutMillis: 0 })
+    const schema = await database.unusedSchema()
     const [started, cleared] = [
       vi.spyOn(globalThis, 'setTimeout'),
       vi.spyOn(globalThis, 'clearTimeout'),
     ]
     try {
-      const log = await database.open({}, pool)
+      const log = await database.open({ schema }, pool)
       await log.schedule('a', 'later', { key: 'k', at: later })
       await log.appendDue()
       const ended = new Set(cleared.mock.calls.map(([timer]) => timer))

@@ -145,7 +145,7 @@ describe.skipIf(!hasPostgres)('within a transaction', () => {
         )
         await using pooler = await Pgbouncer.start(database.server, 'shop')
         const pool = database.newPool({ connectionString: pooler.address })
-        await using log = await database.open({}, pool)
+        await using log = await database.open({ schema: database.newSchema() }, pool)
         await expect(log.within(pool).append('a', 'one')).rejects.toThrow('not in a transaction')
         const client = await pool.connect()
         await client.query('begin')
