@@ -13,7 +13,7 @@ import { sampleOf } from '../../core/tests-support/samples.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
-import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import { useBareDatabase } from '../../postgres/tests-support/test-database.js'
 import { defaultConfig } from '../../server/src/config/read-config.js'
 import { startGrpc } from '../../server/src/grpc/grpc-server.js'
 import { startHttp } from '../../server/src/http/http-server.js'
@@ -44,7 +44,7 @@ function withoutImportRace(declare: TestFunctions['it']): TestFunctions['it'] {
 }
 
 describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   const schemas = new ReusedSchemas()
   const logger = createLogger({ level: 'silent', format: 'json' })
 

@@ -12,7 +12,7 @@ import { withTracing } from '../../extensions/src/opentelemetry/with-tracing.js'
 import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
-import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import { useBareDatabase } from '../../postgres/tests-support/test-database.js'
 import type { ServableLog } from '../../server/src/given-log.js'
 import { serve } from '../../server/src/serve.js'
 import { mount } from '../../server/tests-support/mounted.js'
@@ -85,7 +85,7 @@ describe('a log in memory', () => {
 })
 
 describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   const schemas = new ReusedSchemas()
   conformsOn('PostgreSQL', 'createHandler', () => {
     const schema = schemas.take()

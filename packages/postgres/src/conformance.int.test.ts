@@ -2,10 +2,10 @@ import { describe } from 'vitest'
 import { postgresConformance } from '../tests-support/conformance.js'
 import { hasPostgres } from '../tests-support/postgres-server.js'
 import { checkQueues } from '../tests-support/queue-invariants.js'
-import { useDatabase } from '../tests-support/test-database.js'
+import { useBareDatabase } from '../tests-support/test-database.js'
 
 describe.skipIf(!hasPostgres)('PostgreSQL', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   checkQueues(database)
   postgresConformance('directly', () => database.pool)
 })

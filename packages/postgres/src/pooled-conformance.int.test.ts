@@ -3,11 +3,11 @@ import { afterAll, beforeAll, describe, it } from 'vitest'
 import { shortSampleOf } from '../../core/tests-support/samples.js'
 import { postgresConformance } from '../tests-support/conformance.js'
 import { Pgbouncer, hasPgbouncer } from '../tests-support/pgbouncer.js'
-import { useDatabase } from '../tests-support/test-database.js'
+import { useBareDatabase } from '../tests-support/test-database.js'
 
 // The pool and the role belong to the application, so each of their settings here is an awkward one.
 describe.skipIf(!hasPgbouncer)('PostgreSQL', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   let pooler: Pgbouncer
   let pool: Pool
   beforeAll(async () => {

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest'
 import { dumpOf, newDatabase, tablesOf } from '../tests-support/administration.js'
 import { exportOf, problemsOf } from '../tests-support/exports.js'
 import { hasPostgres } from '../tests-support/postgres-server.js'
-import { useDatabase } from '../tests-support/test-database.js'
+import { useBareDatabase } from '../tests-support/test-database.js'
 import { type PostgresLog, schemaSql } from './index.js'
 
 describe.skipIf(!hasPostgres)('after a restore or a move', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   const job = (data: number) => ({ tags: ['customer:4'], data })
   const textsOf = async (log: PostgresLog, topic: string) =>
     (await log.read(topic).toArray()).map((event) => event.text())

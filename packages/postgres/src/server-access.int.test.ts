@@ -4,12 +4,12 @@ import { dumpOf, newDatabase } from '../tests-support/administration.js'
 import { hasPostgres } from '../tests-support/postgres-server.js'
 import { firstSchemaSql } from '../tests-support/released-schema.js'
 import { promote, startStandby } from '../tests-support/standby.js'
-import { useDatabase } from '../tests-support/test-database.js'
+import { useBareDatabase } from '../tests-support/test-database.js'
 import { openPostgresLog } from './index.js'
 import { ServerAccess } from './server-access.js'
 
 describe.skipIf(!hasPostgres)('the secret for tickets', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
 
   async function secretOf(source: Pool | string, schema: string): Promise<string> {
     await using log = await openPostgresLog(source, { schema })

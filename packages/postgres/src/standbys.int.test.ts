@@ -11,7 +11,7 @@ import {
   runProgram,
 } from '../tests-support/postgres-server.js'
 import { promote, startStandby, synchronous } from '../tests-support/standby.js'
-import { useDatabase } from '../tests-support/test-database.js'
+import { useBareDatabase } from '../tests-support/test-database.js'
 import { type PostgresLog, type PostgresPool, openPostgresLog } from './index.js'
 
 /** Only a hang meets this deadline. */
@@ -158,7 +158,7 @@ describe.skipIf(!hasPostgres)('a synchronous standby', () => {
 })
 
 describe.skipIf(!hasPostgres)('replicas and dumps', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   let names = 0
 
   /** The read model is in the file's own database, so it outlasts the log's. */

@@ -8,7 +8,7 @@ import {
   openPostgresLog,
 } from '../src/index.js'
 import { copyEmptyLogs, emptyLogs } from './empty-logs.js'
-import { PostgresServer } from './postgres-server.js'
+import { PostgresServer, copyTemplate } from './postgres-server.js'
 import { resetLog } from './reused-schemas.js'
 
 export interface TestDatabase {
@@ -27,15 +27,28 @@ export interface TestDatabase {
 
 /** Call this inside `describe.skipIf(!hasPostgres)`. */
 export function useDatabase(settings: readonly string[] = []): TestDatabase {
+  return useServer(settings, copyEmptyLogs, emptyLogs)
+}
+
+/** Like `useDatabase`, but without empty logs. They would slow down dumps and standbys, and some files have their own schemas. */
+export function useBareDatabase(settings: readonly string[] = []): TestDatabase {
+  return useServer(settings, copyTemplate, [])
+}
+
+function useServer(
+  settings: readonly string[],
+  fill: (folder: string) => Promise<void>,
+  existingSchemas: readonly string[],
+): TestDatabase {
   let server: PostgresServer
   let pool: Pool
   let schemas = 0
   let hasUsedNewSchema = false
   const logs: PostgresLog[] = []
   const pools: Pool[] = []
-  const unused = [...emptyLogs]
+  const unused = [...existingSchemas]
   beforeAll(async () => {
-    server = await PostgresServer.start(settings, copyEmptyLogs)
+    server = await PostgresServer.start(settings, fill)
     pool = new Pool({ connectionString: server.address }).on('error', () => undefined)
     // Unlike `afterAll`, this runs after every clean-up of the tests.
     return async () => {

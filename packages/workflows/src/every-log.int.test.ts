@@ -1,7 +1,7 @@
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
-import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import { useBareDatabase } from '../../postgres/tests-support/test-database.js'
 import { behindServer, inDirectory } from '../tests-support/logs.js'
 import { inReusedSchema } from '../tests-support/reused-schema.js'
 import { testWorkflows } from '../tests-support/suite/all.js'
@@ -15,7 +15,7 @@ describe('behind a server', () => {
 })
 
 describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   testWorkflows(inReusedSchema(database))
 
   test('a run starts with the COMMIT of a transaction, which a used id does not fail', async () => {

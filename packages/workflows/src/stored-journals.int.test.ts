@@ -7,7 +7,7 @@ import {
   release08,
 } from '../../../scripts/programs/released-engine.mjs'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
-import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import { useBareDatabase } from '../../postgres/tests-support/test-database.js'
 import { type OpenLog, inMemory } from '../tests-support/logs.js'
 import { inReusedSchema } from '../tests-support/reused-schema.js'
 import { paid } from '../tests-support/set-up.js'
@@ -87,6 +87,6 @@ describe.skipIf(!hasLastRelease())('a journal of an earlier release', () => {
     testStoredJournals(inMemory)
   })
   describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
-    testStoredJournals(inReusedSchema(useDatabase()))
+    testStoredJournals(inReusedSchema(useBareDatabase()))
   })
 })

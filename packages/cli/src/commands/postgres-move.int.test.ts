@@ -7,7 +7,7 @@ import { openLog } from '@goethe/store'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { answersOf as allAnswersOf } from '../../../postgres/tests-support/exports.js'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
-import { useDatabase } from '../../../postgres/tests-support/test-database.js'
+import { useBareDatabase } from '../../../postgres/tests-support/test-database.js'
 import { commitLines } from '../../tests-support/commits.js'
 import { type RunOptions, jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
@@ -56,7 +56,7 @@ async function work(log: EventLogApi, key: string): Promise<void> {
 }
 
 describe.skipIf(!hasPostgres)('a move', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
   let folder: string
   beforeEach(async () => {
     const temporary = await temporaryFolder()

@@ -7,7 +7,7 @@ import { openSharedLog } from '@goethe/shared'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { TestServer, memoryLog } from '../../../client/tests-support/test-server.js'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
-import { useDatabase } from '../../../postgres/tests-support/test-database.js'
+import { useBareDatabase } from '../../../postgres/tests-support/test-database.js'
 import { type RunOptions, jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
 
@@ -83,7 +83,7 @@ describe('read and export write the selected events as a table', () => {
   })
 
   describe.skipIf(!hasPostgres)('from PostgreSQL', () => {
-    const database = useDatabase()
+    const database = useBareDatabase()
 
     test('with the same result', async () => {
       place = ['--postgres', database.server.address, '--postgres-schema', database.newSchema()]

@@ -2,14 +2,14 @@ import { Client } from 'pg'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { Proxy } from '../../tests-support/proxy.js'
-import { useDatabase } from '../../tests-support/test-database.js'
+import { useBareDatabase } from '../../tests-support/test-database.js'
 import { Listener } from '../live/listener.js'
 import { Borrowed } from './borrowed.js'
 import { createPool } from './pool.js'
 import { probe } from './probe.js'
 
 describe.skipIf(!hasPostgres)('a silent connection leaves no socket open', () => {
-  const database = useDatabase()
+  const database = useBareDatabase()
 
   const cases: Record<string, (proxy: Proxy) => Promise<void>> = {
     async 'if it is idle when its pool ends'(proxy) {

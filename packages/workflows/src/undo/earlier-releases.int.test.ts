@@ -8,7 +8,7 @@ import {
   release010,
 } from '../../../../scripts/programs/released-engine.mjs'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
-import { useDatabase } from '../../../postgres/tests-support/test-database.js'
+import { useBareDatabase } from '../../../postgres/tests-support/test-database.js'
 import { type OpenLog, inMemory } from '../../tests-support/logs.js'
 import { inReusedSchema } from '../../tests-support/reused-schema.js'
 import {
@@ -129,6 +129,6 @@ describe.skipIf(!hasLastRelease())('undos', () => {
     testTakeOver(inMemory)
   })
   describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
-    testTakeOver(inReusedSchema(useDatabase()))
+    testTakeOver(inReusedSchema(useBareDatabase()))
   })
 })
