@@ -3,7 +3,7 @@ import { collectTests } from '../conformance/runner.js'
 import { runsAll } from './all-tests.js'
 import { sampleOf } from './samples.js'
 
-const titles = Array.from({ length: 800 }, (_, number) => `case ${number}`)
+const titles = Array.from({ length: 3200 }, (_, number) => `case ${number}`)
 
 function chosen(variant: string, given: string[]): string[] {
   const collected = collectTests()
@@ -12,9 +12,9 @@ function chosen(variant: string, given: string[]): string[] {
   return collected.tests.map(({ title }) => title.replace('group > ', ''))
 }
 
-test('a sample has about one case in 16', () => {
+test('a sample has about one case in 64', () => {
   const share = chosen('one', titles).length / titles.length
-  expect(Math.abs(share * (runsAll ? 1 : 16) - 1)).toBeLessThan(0.3)
+  expect(Math.abs(share * (runsAll ? 1 : 64) - 1)).toBeLessThan(0.3)
 })
 
 test('a sample declares each group that has a case, and no empty one', () => {

@@ -9,7 +9,7 @@ type Declare = TestFunctions['it']
 type Declaration = () => unknown
 
 /** A sample has one of so many short cases. */
-const oneOf = 16
+const oneOf = 64
 
 /**
  * Declares some of the short cases, or all cases in `npm test -- --all`. A hash of the variant's name and the title
