@@ -72,6 +72,7 @@ export function consumerHoldTests({ group, test }: Suite): void {
       jobs.start('a', { onWarning: () => undefined })
       await jobs.finish(1)
       assertEqual(await leftByTrim(log), ['a2'])
+      assertEqual((await log.cursors())[0]!.hold, true)
       log.consumer('a', 'worker', { hold: false })
       assertEqual(await leftByTrim(log), [])
     })

@@ -59,7 +59,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a cursor overlooks two lost events',
-    ...losses,
+    promise: losses.promise,
+    tests: ['packages/core/src/contract/cursor/missed-events.test.ts'],
     file: 'packages/core/src/contract/cursor/missed-events.ts',
     before: 'before.sequence > events.length',
     after: 'before.sequence > events.length + 2',

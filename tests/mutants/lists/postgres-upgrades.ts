@@ -39,7 +39,7 @@ export const mutants: Mutant[] = [
     before: "perform goethe.check_caller(request - 'checksLog');",
     after: 'null;',
     tests: upgrade,
-    title: 'a release that is too old',
+    title: 'too new',
   },
   {
     name: 'a renamed schema is used as it is',
