@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { EventLog } from '../../level/event-log.js'
 import { type WatchedCursor, watchGaps } from './missed-events.js'
 
-it.each([0, 1, 2, 3])('a read that has begun notices a gap of %i events, if any', async (lost) => {
+it.each([0, 1, 2, 3])('a read stops only if it has lost events (%i lost)', async (lost) => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('orders', Array(lost + 2).fill('placed'))
   const start = (await log.seek('orders', 'start'))!
