@@ -81,6 +81,17 @@ export function keyConflict(topic: string, idempotencyKey: string): GoetheError 
   )
 }
 
+/** The message lacks the key, because servers log messages. */
+export function eventKeyConflict(topic: string, key: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `Another event for topic '${topic}' has the same key as one of this call, but other content, so nothing was ` +
+      "stored. The key is in 'details.idempotencyKey'. Give a new event a new key, or pass a 'fingerprint' if " +
+      'the content of a repetition may differ',
+    { details: { topic, idempotencyKey: key } },
+  )
+}
+
 /** Creates the error for a sequence that is neither the next one nor has a known result. */
 export function sequenceRefusal(
   topic: string,

@@ -47,7 +47,7 @@ export class WorkPreparation {
         const { topic, producer } = part
         if (this.#states.loadNow(topic) === undefined) return false
         if (part.unless !== undefined && !this.#conflicts.isFree(part)) return false
-        if (part.key !== undefined && !this.#keys.isNew(topic, part.key)) return false
+        if (!this.#keys.areKnown(part)) return false
         if (producer === undefined) continue
         if (this.#producers.loadNow(producerName(topic, producer.id)) === undefined) return false
       }
@@ -103,7 +103,7 @@ export class WorkPreparation {
     const { topic, producer } = part
     await this.#states.load(topic)
     await this.#conflicts.load(part)
-    if (part.key !== undefined) await this.#keys.load(part, part.key)
+    if (!this.#keys.areKnown(part)) await this.#keys.load(part)
     if (producer !== undefined) await this.#producers.load(producerName(topic, producer.id))
   }
 }

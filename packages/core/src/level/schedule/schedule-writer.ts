@@ -81,7 +81,9 @@ export class ScheduleWriter {
       },
       // The event of a repeated append may have been appended or unscheduled since.
       operations: (receipts) =>
-        receipts[0]!.repeated ? [] : this.#plan(parts, receipts, stored, firstTimes),
+        receipts.every(({ repeated }) => repeated)
+          ? []
+          : this.#plan(parts, receipts, stored, firstTimes),
       effect: () => 'change',
     }
   }
