@@ -77,7 +77,13 @@ export async function assertRejectsWithArgumentError(call: () => unknown): Promi
 /** What errors of a log have, whichever copy of the package they come from. */
 interface CodedError extends Error {
   code: string
-  details: { lastId?: bigint; lastSequence?: number; expectedSequence?: number; topic?: string }
+  details: {
+    lastId?: bigint
+    lastSequence?: number
+    expectedSequence?: number
+    idempotencyKey?: string
+    topic?: string
+  }
 }
 
 async function outcomeOf(

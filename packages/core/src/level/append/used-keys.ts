@@ -12,7 +12,7 @@ import type {
 import { contentOfTags } from '../../contract/append/part-keys.js'
 import { type CheckedQuery, queryOf } from '../../contract/arguments/event-query.js'
 import { PooledEncoder } from '../../contract/text/utf8.js'
-import { keptIdOf } from '../read/kept-ids.js'
+import { firstKeptId } from '../state/first-kept-id.js'
 import type { TopicState } from '../state/topic-state.js'
 import { type EventIndex, firstEventNow, surelyLacks } from '../store/event-index.js'
 import type { Placed } from './topic-draft.js'
@@ -85,7 +85,7 @@ export class UsedKeys {
       return true
     }
     const state = stateOf(part.topic)
-    const event = state && firstEventNow(index, part.topic, query, keptIdOf(state.record))
+    const event = state && firstEventNow(index, part.topic, query, firstKeptId(state))
     if (!event?.attributes?.storedTags.includes(tag)) return false
     this.#uses.set(tag, useIn(part, event))
     return true

@@ -8,7 +8,7 @@ import type { TopicStates } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
 import { checkIdUnit } from './id-units.js'
 import type { Readers } from './readers.js'
-import { firstKeptId } from './topic-scan.js'
+import { firstKeptId } from '../state/first-kept-id.js'
 
 interface IdReadsContext {
   readonly store: Store

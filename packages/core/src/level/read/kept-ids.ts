@@ -5,7 +5,7 @@ import type { TopicStates } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
 import { knownOrdersMax } from '../tuning.js'
-import { firstKeptId } from './topic-scan.js'
+import { firstKeptId } from '../state/first-kept-id.js'
 
 export class KeptIds {
   readonly #source: Pick<Store, 'keyspaces' | 'get'>

@@ -10,7 +10,7 @@ import type { IndexedBlock } from '../store/event-index.js'
 import { readBlock } from '../store/indexed-reads.js'
 import type { Store } from '../store/store.js'
 import type { BlockCache } from './block-cache.js'
-import { firstKeptId } from './topic-scan.js'
+import { firstKeptId } from '../state/first-kept-id.js'
 
 /** A stored block: its bytes, or only what the event index knows of it. */
 type Stored = Block | IndexedBlock
