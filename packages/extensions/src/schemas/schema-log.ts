@@ -85,6 +85,9 @@ type NewEvents<Schemas extends EventSchemas> = {
     readonly data: InputOf<Schemas[Type]>
     readonly tags?: NewEvent['tags']
     readonly metadata?: NewEvent['metadata']
+    readonly time?: NewEvent['time']
+    readonly key?: NewEvent['key']
+    readonly fingerprint?: NewEvent['fingerprint']
   }
 }
 

@@ -31,7 +31,7 @@ import { withProducerDigest } from './producer-digest.js'
 import type { EventSchemas, SchemaLog, SchemaOptions, WithTypedTags } from './schema-log.js'
 import { storedInput } from './stored-input.js'
 import { storedOutput } from './stored-output.js'
-import { withGivenContent } from './given-content.js'
+import { withGivenContent, withGivenFingerprint } from './given-content.js'
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
@@ -109,10 +109,11 @@ function checkedAppends(log: Appends, check: Check): Appends {
   const checkIn =
     (topic: string, conditions: Pick<AppendOptions, 'time' | 'producer'> | undefined) =>
     (event: Payload | NewEvent, ownTopic?: string) => {
-      const checked = check(event, ownTopic ?? topic, conditions?.time)
+      const time = (event as NewEvent | undefined)?.time ?? conditions?.time
+      const checked = check(event, ownTopic ?? topic, time)
       return isNamedByProgram(conditions?.producer ?? undefined)
         ? withProducerDigest(event, checked)
-        : checked
+        : withGivenFingerprint(topic, event, checked)
     }
   return {
     async append(topic, events, options) {
