@@ -52,6 +52,7 @@ describe('a run fails with a clear error', () => {
       "Unknown option 'retries'",
     ],
     ['for a wrong topic', (run) => run.append('a', '', 'text'), 'topic'],
+    ['for an event with a key', (run) => run.append('a', 'b', { key: 'k' }), "not have a 'key'"],
     ['for an unknown child', (run) => run.child('a', 'other'), 'must be one of wrong'],
     ['for children without end', (run) => run.child('a'.repeat(70), 'wrong'), 'at most 160 bytes'],
     ['if it throws no error', () => Promise.reject({ status: 4 }), '{"status":4}'],
