@@ -10,6 +10,7 @@ import { runBesideNeighbours } from './neighbours/neighbours.js'
 import { backfill } from './operations/appends.js'
 import { describe, verify } from './operations/catalog.js'
 import { type Operation, featuresOf } from './operations/index.js'
+import { appendKeyedBatches } from './operations/keyed-batches.js'
 import { replace } from './operations/replacement.js'
 import { waitThroughCalls, waitThroughTrims } from './operations/waiting-readers.js'
 import { withEagerCompactions } from './sizes.js'
@@ -56,6 +57,8 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
       return Promise.all([strike(world, 'interrupt'), backfill(world)])
     })
   }
+  if (world.hasTimes && !way.movesTimes && !without.includes('keys') && random.chance(0.3))
+    await runKeyedBatches(world, features, mix)
   if (!without.includes('crowds') && random.chance(0.4))
     await world.choose.withCrowd(() => runCrowd(world, features, mix))
   const mayWait = !['waitingReaders', 'trim', 'waitForErasure'].some((name) =>
@@ -99,6 +102,26 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
     await appendAtOnce()
     await runDamage(world, way.damageable, operations, damage)
   } else if (!without.includes('branches')) await runBranches(world)
+}
+
+/** Sends batches with keys: with a fault, beside calls that remove nothing, and again after some keys have gone. */
+async function runKeyedBatches(
+  world: World,
+  { operations, schedules }: ReturnType<typeof featuresOf>,
+  mix: readonly NamedOperation[],
+): Promise<void> {
+  const run = () => appendKeyedBatches(world)
+  await inRound(world, 3, () => {
+    world.round.mayLoseAnswers = world.way.log !== world.way.embedded
+    return Promise.all([strike(world, 'interrupt'), run()])
+  })
+  // A decision may redact an event that it has read.
+  const others = mix.filter(({ name, effect }) => effect !== 'removes' && name !== 'decide')
+  const keyed = [{ name: 'read', ...operations.read }, ...others].flatMap(
+    (other): NamedOperation[] => [other, { name: 'keys', weight: 1, effect: 'adds', run }],
+  )
+  for (const own of [keyed, mix, keyed])
+    await inRound(world, 3, () => schedules.during(() => callAtRandom(world, own)))
 }
 
 /** Removes from many topics at a time: beside all other calls, then with a fault, and then alone, where each result is exact. */

@@ -24,6 +24,8 @@ const ofCalls = [
   'a deletion with ifUnused meets a hold',
   'a deletion with ifUnused meets a scheduled event',
   'a fault meets a backfill',
+  'a batch skips some of its events',
+  'a fault meets a batch with keys',
   'a period has another order than the log',
   'a trim by time leaves old events behind a younger one',
 ] as const

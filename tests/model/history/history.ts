@@ -34,6 +34,8 @@ export interface Append {
   outcome: readonly Receipt[] | 'refused' | 'unknown'
   /** After the round: the first event of each entry, or none if nothing was stored. */
   firstEvents: StoredEvent[]
+  /** True for a batch with keys. Each entry is one event of it, and `firstEvents` lacks those that were skipped. */
+  readonly skips?: true
 }
 
 /** A call that removes or redacts events. */
@@ -155,6 +157,7 @@ export class History {
   #addAppend(append: Append, all: readonly LogEvent[], scan: Span): void {
     const { entries, outcome, span } = append
     if (outcome === 'unknown') span.ended = scan.begun - 0.5
+    if (append.skips) return this.#addKeyedBatch(append, all)
     if (this.#senderOfEvents(append) !== append) return
     // A repeated receipt is that of another call, or of the client's first attempt at this one.
     const firsts =
@@ -181,6 +184,23 @@ export class History {
       }
       return events[0]!
     })
+  }
+
+  #addKeyedBatch(append: Append, all: readonly LogEvent[]): void {
+    for (const { topic, payloads, time } of append.entries) {
+      const found = all.find((one) => one.topic === topic && one.text() === payloads[0]!.payload)
+      if (found === undefined) continue
+      check(
+        'Unknown outcomes have their own codes',
+        append.outcome !== 'refused',
+        'refused:',
+        found,
+      )
+      const event = new StoredEvent(found, payloads[0]!, append.span)
+      this.#add(event)
+      expectTime(event, typeof time === 'bigint' ? msOf(time) : undefined, this.clockSince)
+      append.firstEvents.push(event)
+    }
   }
 
   /** After an unknown outcome, a decision with a key sends the same events again. Only one of these calls stores them. */

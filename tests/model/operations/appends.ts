@@ -28,7 +28,7 @@ import { inTransaction, usesTransaction } from './transactions.js'
 export const lazyReporter = 'lazy'
 
 const refusals = ['GOETHE_ABORTED', 'GOETHE_CONFLICT', 'GOETHE_PRODUCER_SEQUENCE'] as const
-const unknownOutcomes = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WRITE_FAILED']
+export const unknownOutcomes = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WRITE_FAILED']
 
 /** Several appends at once, so that they share commits. */
 export async function appendSome(world: World): Promise<void> {
