@@ -377,6 +377,12 @@ importers:
         specifier: workspace:*
         version: link:../..
 
+  examples/devices:
+    dependencies:
+      goethe:
+        specifier: workspace:*
+        version: link:../..
+
   examples/forwarding:
     dependencies:
       goethe:
