@@ -12,8 +12,4 @@ await log.appendAll([
   { topic: 'orders', payloads: 'Stella' },
   { topic: 'invoices', payloads: { type: 'Billed', data: { cents: 1200 } } },
 ])
-
-const producer = { id: 'till-3', sequence: 1 }
-await log.append('sales', '350', { producer })
-console.log((await log.append('sales', '350', { producer })).repeated) //=> true
 //#endregion

@@ -80,7 +80,7 @@ export interface EventLogApi extends RetryApi {
    * })
    * console.log(receipt.count) //=> 1
    *
-   * @throws GOETHE_CONFLICT if `expect`, `unless` or `idempotencyKey` conflicts.
+   * @throws GOETHE_CONFLICT if `expect`, `unless`, `idempotencyKey` or the `key` of an event conflicts.
    * @throws ArgumentError, GOETHE_EVENT_TOO_LARGE, GOETHE_PRODUCER_SEQUENCE or GOETHE_TIME_IN_FUTURE for invalid
    *   input.
    * @throws GOETHE_ABORTED or GOETHE_CLOSED if your program ended the call.
