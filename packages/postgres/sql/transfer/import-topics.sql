@@ -200,8 +200,9 @@ begin
     returning id, goethe.indexed_tags(tags, origin_topics) as tags),
   tagged as (
     insert into goethe.tags
-    select unnest(tags), id
-    from stored),
+    select *
+    from (select unnest(tags) as tag, id from stored) entries
+    where goethe.needs_entry(tag)),
   lettered as (
     insert into goethe.letters
     select topic, id, sequence, consumer, consumer_topics, split_part(event->>5, E'\t', 1), false

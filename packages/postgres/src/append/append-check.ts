@@ -48,7 +48,7 @@ export function checkAll(
 }
 
 function checkParts(parts: readonly AppendPart[], eventBytesMax: number): CheckedAppend {
-  if (parts[0]!.idempotency !== undefined) addKeys(parts)
+  addKeys(parts)
   let bytes = 0
   let events = 0
   for (const part of parts) {

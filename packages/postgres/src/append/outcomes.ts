@@ -8,6 +8,9 @@ import {
   conflictWith,
   contentOfTags,
   deletedSince,
+  eventKeyConflict,
+  givenTimesOf,
+  hasEventKeys,
   inFuture,
   isSameContent,
   keyConflict,
@@ -40,6 +43,8 @@ export type Outcome =
       readonly conflict: readonly [id: string, topic: string, type: string | null]
     }
   | { readonly part: number; readonly deleted: true }
+  /** Only a transaction gets the `key` of the event with this index. */
+  | { readonly part: number; readonly event: number; readonly key: string | null }
 
 /** The range of a part without events. */
 export const emptyRange: StoredRange = ['0', 0, 0]
@@ -50,6 +55,8 @@ export function resultOf(
   durability: Durability,
 ): Receipt[] | GoetheError {
   if ('part' in outcome) return refusalOf(parts[outcome.part]!, outcome)
+  if ('stored' in outcome && hasEventKeys(parts))
+    return keyedReceipts(parts, outcome.stored, durability)
   const ranges =
     'stored' in outcome
       ? outcome.stored
@@ -64,11 +71,24 @@ export function resultOf(
   })
 }
 
-function refusalOf(
-  { topic, expect, unless, time }: AppendPart,
-  outcome: Extract<Outcome, { part: number }>,
-): GoetheError {
-  if ('now' in outcome) return inFuture(topic, time! - BigInt(outcome.now))
+/** A part is repeated if all its events were skipped. One that has only scheduled is repeated if all parts are. */
+function keyedReceipts(
+  parts: readonly AppendPart[],
+  ranges: readonly StoredRange[],
+  durability: Durability,
+): Receipt[] {
+  const hasNews = ranges.some(([, , count]) => count > 0)
+  return parts.map(({ topic, keys }, index) => {
+    const [firstId, firstSequence, count] = keys === undefined ? emptyRange : ranges[index]!
+    const repeated = keys === undefined ? !hasNews : count === 0
+    return new AppendReceipt(topic, BigInt(firstId), firstSequence, count, durability, repeated)
+  })
+}
+
+function refusalOf(part: AppendPart, outcome: Extract<Outcome, { part: number }>): GoetheError {
+  const { topic, expect, unless, keys } = part
+  if ('now' in outcome) return inFuture(topic, givenTimesOf(part)![1] - BigInt(outcome.now))
+  if ('event' in outcome) return eventKeyConflict(topic, outcome.key ?? keys![outcome.event]!.key)
   if ('end' in outcome)
     return unmetExpectation(topic, expect!, BigInt(outcome.end[0]), outcome.end[1])
   if ('deleted' in outcome) return deletedSince(topic, unless!.after)

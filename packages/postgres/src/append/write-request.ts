@@ -2,6 +2,9 @@
 import {
   type AppendPart,
   futureTimeMsMax,
+  givenTimesOf,
+  hasEventKeys,
+  msOfTime,
   producerResultsMax,
   readsTopic,
 } from '@goethe/core/engine'
@@ -17,18 +20,37 @@ export interface WriteRequest {
   readonly payloads: Uint8Array
 }
 
-/** `nowMs` is the time of the database. Only appends for which `hasCron` is true need it. */
-export function writeRequestOf(appends: readonly CheckedAppend[], nowMs?: number): WriteRequest {
+interface RequestOptions {
+  /** The time of the database. Only appends for which `hasCron` is true need it. */
+  readonly nowMs?: number | undefined
+  /** Sends the keys of events as they were given, so that the error of a COMMIT can name one. */
+  readonly namesKeys?: boolean
+}
+
+/** What the parts of one append share. */
+interface AppendFacts {
+  readonly isLookUp: boolean
+  readonly hasKeys: boolean
+  readonly runs: ProducerRuns | undefined
+}
+
+export function writeRequestOf(
+  appends: readonly CheckedAppend[],
+  options: RequestOptions = {},
+): WriteRequest {
   const payloads = new Payloads()
   const rows: object[] = []
   const counts: number[] = []
   for (const { parts: given } of appends) {
     const parts = withPlainDigest(given)
     counts.push(parts.length)
-    // A call with an idempotency key and without events only looks the key up, whatever its conditions say.
-    const isLookUp = isKeyLookUp(parts)
-    const runs = parts[0]!.producer && new ProducerRuns()
-    for (const part of parts) rows.push(rowOfPart(part, payloads, isLookUp, runs, nowMs))
+    const facts: AppendFacts = {
+      // A call with an idempotency key and without events only looks the key up, whatever its conditions say.
+      isLookUp: isKeyLookUp(parts),
+      hasKeys: hasEventKeys(parts),
+      runs: parts[0]!.producer && new ProducerRuns(),
+    }
+    for (const part of parts) rows.push(rowOfPart(part, payloads, facts, options))
   }
   return {
     request: { parts: rows, counts, aheadMsMax: futureTimeMsMax },
@@ -51,17 +73,19 @@ function withPlainDigest(parts: readonly AppendPart[]): readonly AppendPart[] {
 function rowOfPart(
   part: AppendPart,
   payloads: Payloads,
-  isLookUp: boolean,
-  runs: ProducerRuns | undefined,
-  nowMs: number | undefined,
+  { isLookUp, hasKeys, runs }: AppendFacts,
+  { nowMs, namesKeys }: RequestOptions,
 ): object {
-  const { topic, attributes, producer, time, changes } = part
+  const { topic, attributes, producer, times, changes } = part
+  const time = givenTimesOf(part)?.[1]
   const expect = isLookUp ? undefined : part.expect
   const unless = isLookUp ? undefined : part.unless
   const shift = payloads.length
   const events = part.payloads.map((payload, index) => {
     const row = rowOf(attributes?.[index], payloads.length - shift, payload.length)
     payloads.add(payload)
+    // dating.sql describes this field.
+    if (times !== undefined) row[7] = times[index] === undefined ? null : msOfTime(times[index])
     return row
   })
   const run = runs?.add(part)
@@ -79,6 +103,8 @@ function rowOfPart(
     must_outlast: unless && mustExist && unless.after > 0n && readsTopic(unless.selector, topic),
     key: part.key?.tag,
     digest: part.key?.digest,
+    has_keys: hasKeys || undefined,
+    given_keys: namesKeys ? part.keys?.map(({ key }) => key) : undefined,
     producer: producer?.id,
     producer_sequence: producer?.sequence,
     follows: run?.previous,

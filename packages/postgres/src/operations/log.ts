@@ -70,4 +70,10 @@ export interface StoredOutcome {
   readonly stored?: readonly StoredRange[]
 }
 
-export type StoredRange = readonly [firstId: Id, firstSequence: number, count: number]
+/** Only a part with keys has `bytes`; see `keyed_range` in event-keys.sql. */
+export type StoredRange = readonly [
+  firstId: Id,
+  firstSequence: number,
+  count: number,
+  bytes?: number,
+]

@@ -19,7 +19,7 @@ export function locksOfAppend({ parts, bytes }: CheckedAppend): AppendLocks | un
   if (eventCount > pendingEventsMax || bytes > pendingBytesMax) return undefined
   if (parts.some(({ payloads }) => payloads.length === 0)) return undefined
   const ofConditions = parts.map(lockIdsOfConditions)
-  if (parts.some(storesMoreThanEvents) || ofConditions.includes(undefined)) return undefined
+  if (parts.some(needsLogAlone) || ofConditions.includes(undefined)) return undefined
   const own = ofConditions.flat() as number[]
   const all = [...own, ...parts.flatMap(lockIdsOfEvents)]
   return { all: textOfLockIds(all), own: textOfLockIds(own), watchedMs: commitWatchedMs }
@@ -27,10 +27,11 @@ export function locksOfAppend({ parts, bytes }: CheckedAppend): AppendLocks | un
 
 /**
  * A producer's result and a given time need the place of the events. A scheduled event would appear before they have
- * one, and an export could then have one half of the transaction.
+ * one, and an export could then have one half of the transaction. Events with their own keys are skipped under the log's
+ * lock, because a batch of them would need more locks than PostgreSQL has room for.
  */
-function storesMoreThanEvents({ producer, time, changes }: AppendPart): boolean {
-  return (producer ?? time ?? changes) !== undefined
+function needsLogAlone({ producer, time, times, keys, changes }: AppendPart): boolean {
+  return (producer ?? time ?? times ?? keys ?? changes) !== undefined
 }
 
 /** Each event that could break a condition of the part has one of these lock ids. */

@@ -1,5 +1,11 @@
 /** Turns the errors that transactions.sql raises in the application's transaction into those of the log. */
-import { type AppendPart, GoetheError, type Receipt, isGoetheError } from '@goethe/core/engine'
+import {
+  type AppendPart,
+  GoetheError,
+  type Receipt,
+  givenTimesOf,
+  isGoetheError,
+} from '@goethe/core/engine'
 import { type Outcome, resultOf } from '../append/outcomes.js'
 import { refusalOf, sqlStateOf } from '../database/failures.js'
 
@@ -50,15 +56,18 @@ export function errorOfStaging(error: unknown): unknown {
  * keeps nothing. PostgreSQL logs errors, so it has no content of an event.
  */
 export function termsOf(parts: readonly AppendPart[]): string {
-  const terms = parts.map(({ topic, expect, unless, time, producer, key, idempotency }) => ({
-    topic,
-    expect,
-    unless: unless && { after: unless.after },
-    time,
-    producer,
-    key: key && { shape: key.shape, digest: key.digest },
-    idempotency: idempotency && { idempotencyKey: idempotency.idempotencyKey },
-  }))
+  const terms = parts.map((part) => {
+    const { topic, expect, unless, producer, key, idempotency } = part
+    return {
+      topic,
+      expect,
+      unless: unless && { after: unless.after },
+      time: givenTimesOf(part)?.[1],
+      producer,
+      key: key && { shape: key.shape, digest: key.digest },
+      idempotency: idempotency && { idempotencyKey: idempotency.idempotencyKey },
+    }
+  })
   return JSON.stringify(terms, (_name, value: unknown) =>
     typeof value === 'bigint' ? { bigint: String(value) } : value,
   )

@@ -20,7 +20,7 @@ import {
 } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
 import { idMax } from '../database/ids.js'
-import { earlyTimesVersion } from '../database/versions.js'
+import { ownTimesVersion } from '../database/versions.js'
 import type { ImportCheck } from '../operations/transfer.js'
 import { readLineage } from '../read/history.js'
 import { rowOfSpan } from '../read/spans.js'
@@ -43,7 +43,7 @@ export async function beginImport(
     throw new GoetheError('GOETHE_LIMIT', message)
   }
   if (featuresOfExport(header.version)?.includes('early'))
-    await database.requireSchema(earlyTimesVersion, 'An export with times before 1970')
+    await database.requireSchema(ownTimesVersion, 'An export with times before 1970')
   const { imported, ...state } = await steps.ask('describe_import', {})
   const lastId = BigInt(state.lastId)
   const last = imported ? { ...imported, throughId: BigInt(imported.throughId) } : undefined
