@@ -6,6 +6,8 @@ import { logFeatures } from '@goethe/core/internal'
 import { manualClock } from '@goethe/core/testing'
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { copyLog } from '../../../packages/core/conformance/support.js'
+import { appendShuffled, expectRightTimes } from '../../../packages/core/tests-support/late-log.js'
+import { problemsOf } from '../../../packages/core/tests-support/problems.js'
 import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
 import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
 import { root } from '../../../scripts/support/run.mjs'
@@ -23,7 +25,7 @@ async function timesOf(log: EventLog, options?: { since: string }): Promise<[big
   return (await log.read('*', options).toArray()).map(({ id, time }) => [id, time])
 }
 
-test.for(logFeatures.filter((feature) => feature !== 'times' && feature !== 'early'))(
+test.for(logFeatures.filter((feature) => !['times', 'early', 'compact'].includes(feature)))(
   'the events of the fixture with %s have the times of their ids',
   async (feature) => {
     await cp(join(root, 'packages/store/fixtures', feature, 'log'), directory, { recursive: true })
@@ -73,6 +75,35 @@ describe.skipIf(!hasLastRelease())('beside the last release', () => {
     await log.close()
     await using old = await release.openLog(directory)
     expect([await timesOf(old), await timesOf(copy)]).toEqual([expected, expected])
+  })
+
+  test('each release verifies the indexes of late events and keys that the other has left', async () => {
+    for (const [round, goethe] of [release, today, today, release, today].entries()) {
+      await using log = await goethe.openLog(directory)
+      expect(log.status().indexBuildBlocks === undefined).toBe(round !== 3)
+      await log.append('a', ['x', 'y'], { time: '2019-05-03', idempotencyKey: `${round}` })
+      await expect.poll(() => log.status().indexBuildBlocks).toBeUndefined()
+      expect(await problemsOf(log)).toEqual([])
+    }
+  })
+
+  test('its lists are read beside compact ones, and then only a backup leads back', async () => {
+    {
+      await using old = await release.openLog(directory)
+      await appendShuffled(old, 1024 + 100)
+    }
+    const log = await today.openLog(directory)
+    await appendShuffled(log, 1024, { seed: 2 })
+    await expect.poll(() => log.status().features).toContain('compact')
+    await expectRightTimes(log)
+    expect(await problemsOf(log)).toEqual([])
+    await using copy = await release.openLog(`${directory}-copy`)
+    await copyLog(log, copy)
+    expect(await timesOf(copy, { since: '2019-05' })).toEqual(
+      await timesOf(log, { since: '2019-05' }),
+    )
+    await log.close()
+    await expect(release.openLog(directory)).rejects.toMatchObject({ code: 'GOETHE_FORMAT' })
   })
 
   test('its backfill stays for a day, and no trim of it is forgotten', async () => {

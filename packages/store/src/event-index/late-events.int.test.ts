@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { manualClock } from '@goethe/core/testing'
 import { expect, it } from 'vitest'
 import { assertCode } from '../../../core/tests-support/assert-code.js'
 import {
@@ -8,6 +9,7 @@ import {
   historyMs,
 } from '../../../core/tests-support/late-log.js'
 import { problemsOf } from '../../../core/tests-support/problems.js'
+import { Random } from '../../../core/tests-support/random.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { openLog } from '../open-log.js'
 import { repairLog } from '../repair/repair-log.js'
@@ -39,6 +41,39 @@ it('the first seek for a tag does not visit the parts of an import that live eve
   const before = log.status().storeReads
   expect(await log.seek('a', new Date(historyMs + 30 * dayMs), { match })).toBeUndefined()
   expect(log.status().storeReads - before).toBeLessThan(5)
+})
+
+it('a seek for a tag finds the nearest event among sections, notes and events in order', async () => {
+  await using folder = await tempFolder()
+  const [clock, random] = [manualClock(new Date(historyMs)), new Random(1)]
+  await using log = await openLog(folder.path, { clock, durability: 'os' })
+  const tagsOf = (): string[] => [`parcel:${random.int(0, 2)}`]
+  const timeOf = (): Date => new Date(historyMs + random.int(-50, 600))
+  const event = () => ({ type: random.pick(['A', 'A', 'B']), tags: tagsOf(), payload: 'x' })
+  const late = (length: number) => Array.from({ length }, () => ({ ...event(), time: timeOf() }))
+  for (let at = 1; at <= 110; at++) {
+    await log.append(at % 16 === 0 ? 'b' : 'a', [event(), event(), ...late(8)])
+    clock.advance(5)
+    if (at % 50 > 0) continue
+    // The deletion makes the log sort its notes into a section.
+    await log.append('gone', late(200))
+    await log.deleteTopic('gone')
+  }
+  await log.trim('a', { before: 40 })
+  await log.redact('a', {
+    match: { types: ['B'], tags: ['parcel:2'] },
+    reason: 'asked',
+    keepTags: [],
+  })
+  const sorted = (await log.read('a').toArray()).sort((one, other) => +one.time - +other.time)
+  for (let at = 0; at < 200; at++) {
+    const [time, tags, types] = [timeOf(), tagsOf(), at % 3 === 0 ? ['A'] : undefined]
+    const all = sorted.filter((one) => one.tags[0] === tags[0] && (!types || one.type === 'A'))
+    const seek = async (nearest: 'next' | 'previous') =>
+      (await log.seek('a', time, { nearest, match: { types, tags } }))?.id
+    expect(await seek('next')).toBe(all.find((one) => one.time >= time)?.id)
+    expect(await seek('previous')).toBe(all.findLast((one) => one.time <= time)?.id)
+  }
 })
 
 it('a repair rebuilds the lists and the totals', async () => {

@@ -5,6 +5,7 @@
  */
 import type { EventAttributes } from '../api/event-attributes.js'
 import { metadataTag, tagsOfTag, tagsTag, typeOfTag, typesTag } from './block-attributes.js'
+import { isSearchedTag } from './key-tags.js'
 import { endOfHash, hashOfNothing, hashWith, labelHash } from './label-hash.js'
 import { bytesOfText } from '../text/utf8.js'
 
@@ -15,9 +16,10 @@ interface EncodedAttributes {
   readonly hashes: Uint32Array
 }
 
-/** Encodes the attributes of consecutive events; undefined for events that have none. */
+/** Encodes the attributes of consecutive events; undefined for events that have none. See `isSearchedTag` for `onlySearched`. */
 export function encodeAttributes(
   events: readonly (EventAttributes | undefined)[],
+  onlySearched = false,
 ): EncodedAttributes {
   const { length } = events
   let tagCount = 0
@@ -38,7 +40,7 @@ export function encodeAttributes(
   if (types > 0) writer.field(typeOfTag, typeOf.buffer, typeOf.at)
   if (tagCount > 0) writer.field(tagsOfTag, tagsOf.buffer, tagsOf.at)
   if (hasMetadata) for (const event of events) writer.text(metadataTag, event?.metadataJson ?? '')
-  return { bytes: writer.buffer.subarray(0, writer.at), hashes: labels.hashes() }
+  return { bytes: writer.buffer.subarray(0, writer.at), hashes: labels.hashes(onlySearched) }
 }
 
 function writeTypes(events: readonly (EventAttributes | undefined)[]): void {
@@ -134,8 +136,18 @@ class Labels {
     this.count = 0
   }
 
-  hashes(): Uint32Array {
-    return this.#hashes.slice(0, this.count)
+  /** Call it after the last `add`. */
+  hashes(onlySearched: boolean): Uint32Array {
+    if (!onlySearched) return this.#hashes.slice(0, this.count)
+    const { buffer } = writer
+    let kept = 0
+    for (let number = 0; number < this.count; number++) {
+      // A hidden tag is short, so its length takes one byte.
+      const at = this.#places[number]!
+      if (buffer[at + 1]! >= 0x80 || isSearchedTag(buffer[at + 2]!))
+        this.#hashes[kept++] = this.#hashes[number]!
+    }
+    return this.#hashes.slice(0, kept)
   }
 
   add(tag: number, text: string): number {

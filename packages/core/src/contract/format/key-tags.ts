@@ -64,6 +64,15 @@ export function isKeyTag(tag: string): boolean {
   return tag[0] === keyTagMarks.key
 }
 
+const [shapeByte, digestByte, timeByte] = [keyTagMarks.shape, keyTagMarks.digest, timeTagMark].map(
+  (mark) => mark.charCodeAt(0),
+)
+
+/** Tells by its first byte whether a query can name a tag. No index needs the shape or the digest of a key, or a time. */
+export function isSearchedTag(firstByte: number): boolean {
+  return firstByte !== shapeByte && firstByte !== digestByte && firstByte !== timeByte
+}
+
 /** Whether a tag belongs to an idempotency key, or to the time of an event (`time-tags.ts`). */
 export function isHiddenTag(tag: string): boolean {
   return tag.charCodeAt(0) < 0x20

@@ -204,6 +204,11 @@ export class RecordReader {
     return this.raw(this.number())
   }
 
+  word(): number {
+    this.skip(4)
+    return uint32LittleEndian(this.#bytes, this.#at - 4)
+  }
+
   words(): Uint32Array {
     const length = this.number()
     if (length > fewWords) return new Uint32Array(new Uint8Array(this.raw(4 * length)).buffer)

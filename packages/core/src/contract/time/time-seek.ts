@@ -1,4 +1,6 @@
 import type { LogEvent } from '../api/log-event.js'
+import type { EventQuery } from '../api/read-api.js'
+import { checkQuery } from '../arguments/event-query.js'
 import { hidesLetters } from '../format/dead-letter-origin.js'
 import type { CheckedSeek } from '../read/seek-options.js'
 import type { ListedOptions } from './listed-stream.js'
@@ -13,7 +15,22 @@ import {
   placeOfTime,
 } from './places.js'
 import { TimeMerge } from './time-merge.js'
-import type { TimeContext } from './time-source.js'
+import type { TimeContext, TimeLists } from './time-source.js'
+
+/** See `TimeLists.seekNow`. It is for a seek with a query in one topic that has events out of order. */
+export function seekInOneStep(
+  { lists }: TimeContext,
+  { selector, nearest, consistency }: CheckedSeek,
+  time: bigint,
+  query: EventQuery | undefined,
+): ReturnType<TimeLists['seekNow']> {
+  if (query === undefined || nearest === 'closest' || consistency !== 'local') return undefined
+  if (selector.type !== 'topic' || lists.orderOf(selector) !== 'disordered') return undefined
+  const match = checkQuery(query)
+  return (
+    match && lists.seekNow({ topic: selector.topic, match, time, reverse: nearest === 'previous' })
+  )
+}
 
 /** Finds the event nearest to a time, in topics that have events out of order. */
 export async function seekByTime(

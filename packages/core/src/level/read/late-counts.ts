@@ -9,7 +9,8 @@ import type { Store } from '../store/store.js'
 import type { ListedEvent } from '../times/listed-event.js'
 import { readingTimes } from '../times/section-reads.js'
 import type { StoredTimes } from '../times/stored-times.js'
-import { decodeNote, lastIdKey } from '../times/time-records.js'
+import { decodeNote } from '../times/time-notes.js'
+import { lastIdKey } from '../times/time-records.js'
 import {
   type Totals,
   addCorrection,

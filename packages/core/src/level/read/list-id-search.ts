@@ -1,4 +1,7 @@
-/** Finds the first id among the entries of one list. A list is sorted by time, so the search passes a whole span of it. */
+/**
+ * Finds the first id among the entries of one list. A list is sorted by time, so the search looks at each page in a span of
+ * it, unless the directory tells that the page has no better id.
+ */
 import { readsTopic } from '../../contract/arguments/position.js'
 import { type Place, type Span, idOfPlace, msOfPlace, placeAt } from '../../contract/time/places.js'
 import type { IdSearch } from '../../contract/time/time-source.js'
@@ -58,13 +61,15 @@ export class ListIdSearch {
     const directory = await this.#times.directoryOf(section)
     if (directory === undefined) return false
     const [lowKey, highKey] = [this.#keyOf(places.low), this.#keyOf(places.high)]
-    let first = Math.max(countBelow(directory, keyWords, lowKey), 1)
-    let last = countBelow(directory, keyWords, highKey)
+    let first = Math.max(directory.pageBefore(lowKey), 1)
+    let last = directory.pageBefore(highKey)
     // Events mostly arrive in the order of their times, so in this order the first entry is mostly the best one.
-    while (first <= last) {
+    for (let size = 1; first <= last; size = Math.min(2 * size, pagesAtATime)) {
       const numbers: number[] = []
-      while (numbers.length < pagesAtATime && first <= last)
-        numbers.push(reverse ? last-- : first++)
+      while (numbers.length < size && first <= last) {
+        const number = reverse ? last-- : first++
+        if (directory.mayHaveIds(number, this.#low, this.#high)) numbers.push(number)
+      }
       const pages = await readPages(this.#store, section, directory, numbers)
       if (pages === undefined) return false
       for (const page of pages) {

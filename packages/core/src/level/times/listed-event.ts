@@ -60,6 +60,18 @@ export function featuresOfTimes(events: readonly DatedEvent[]): LogFeature[] {
 }
 
 /** The order of a list. */
-export function byTime(one: DatedEvent, other: DatedEvent): number {
+export function byTime(one: Pick<DatedEvent, 'ms' | 'id'>, other: typeof one): number {
   return one.ms - other.ms || (one.id < other.id ? -1 : 1)
+}
+
+/** How many events of a list come before the place with this millisecond and this id. */
+export function countBefore(list: readonly DatedEvent[], ms: number, id: bigint): number {
+  let low = 0
+  for (let high = list.length; low < high;) {
+    const middle = (low + high) >>> 1
+    const event = list[middle]!
+    if (event.ms < ms || (event.ms === ms && event.id < id)) low = middle + 1
+    else high = middle
+  }
+  return low
 }

@@ -13,13 +13,14 @@ export async function newSection(
   intervalNs: bigint,
   lastId: bigint,
   { all, kept }: Record<'all' | 'kept', readonly ListedEvent[]>,
+  isCompact: boolean,
 ): Promise<StoreOperation[]> {
   const changes = new TotalChanges(intervalNs)
   for (const event of all) changes.add(event, 1, event.bytes)
   const totals = await changes.operations(store)
   const lists = new EventLists()
   for (const event of kept.toSorted(byTime)) lists.add(event)
-  const writer = new SectionWriter(store.keyspaces.times, { lastId, generation: 0 })
+  const writer = new SectionWriter(store.keyspaces.times, { lastId, generation: 0 }, isCompact)
   for (const hash of lists.hashes()) for (const event of lists.get(hash)) writer.add(hash, event)
   return totals.concat(writer.finish(0))
 }

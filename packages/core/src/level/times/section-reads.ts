@@ -3,24 +3,36 @@ import { RecordError } from '../../contract/format/record.js'
 import { type GoetheError, isGoetheError } from '../../contract/errors.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
-import { Page, decodeDirectory } from './time-pages.js'
+import { Directory, Page } from './time-pages.js'
 import { type SectionName, pageKey, sectionKey } from './time-records.js'
 
 export async function readDirectory(
   store: Store,
   section: SectionName,
-): Promise<Uint32Array | undefined> {
-  return (await readPieces(store, section, [0], decodeDirectory))?.[0]
+): Promise<Directory | undefined> {
+  return (await readPieces(store, section, [0], (value) => new Directory(value)))?.[0]
 }
 
 /** The first page has the number 1. */
 export function readPages(
   store: Store,
   section: SectionName,
-  directory: Uint32Array,
+  directory: Directory,
   numbers: readonly number[],
 ): Promise<Page[] | undefined> {
   return readPieces(store, section, numbers, (value, number) => new Page(value, directory, number))
+}
+
+/** Reads a directory or a page without waiting. Undefined if that is not possible, or if it is missing. */
+export function readPieceNow<Piece>(
+  store: Store,
+  section: SectionName,
+  number: number,
+  decode: (value: Uint8Array) => Piece,
+): Piece | undefined {
+  const key = pageKey(store.keyspaces.times, section, number)
+  const value = store.getNow([key])?.[0]
+  return value && readingTimes(store, key, () => decode(value))
 }
 
 /** Like `reading`. A replica learns of the damage, so that it can get another copy. */

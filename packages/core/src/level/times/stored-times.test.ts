@@ -10,6 +10,7 @@ import {
   historyMs,
 } from '../../../tests-support/late-log.js'
 import { problemsOf } from '../../../tests-support/problems.js'
+import { withoutFeatures } from '../../../tests-support/without-features.js'
 import { EventLog } from '../../index.js'
 import { manualClock } from '../../testing.js'
 import { views } from '../store/database.js'
@@ -113,6 +114,26 @@ it('sections and totals keep times before 1970, and only those need the feature'
   await expectRightTimes(log, startMs)
   expect(await problemsOf(log)).toEqual([])
   expect(log.status().features).toContain('early')
+})
+
+it('the lists keep their plain form until the log may get the compact one', async () => {
+  const level = newLevel()
+  const pageBytes = async (): Promise<number> =>
+    (await recordsOf(level, 'p')).reduce((sum, [, value]) => sum + value.length, 0)
+  const held = await EventLog.open(level, withoutFeatures('compact'))
+  await appendShuffled(held, 1024 + 100)
+  await untilStored(level, { s: 1, c: 1 })
+  expect(held.status().features).not.toContain('compact')
+  await held.close()
+  await using log = await EventLog.open(level)
+  const plainBytes = await pageBytes()
+  await appendShuffled(log, 1024, { seed: 2 })
+  await untilStored(level, { s: 2 })
+  await appendShuffled(log, 10, { seed: 3, startMs: Date.parse('1969-06-01') })
+  expect(log.status().features).toContain('compact')
+  expect((await pageBytes()) - plainBytes).toBeLessThan(0.7 * plainBytes)
+  await expectRightTimes(log)
+  expect(await problemsOf(log)).toEqual([])
 })
 
 it('the totals of a topic need one record for 64 intervals, however often it is appended to', async () => {

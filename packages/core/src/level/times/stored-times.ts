@@ -9,11 +9,12 @@ import type { Store } from '../store/store.js'
 import { DisorderedTopics } from './disordered-topics.js'
 import { EventLists } from './event-lists.js'
 import type { ListedEvent } from './listed-event.js'
-import { isDamage, readDirectory, readingTimes } from './section-reads.js'
+import { isDamage, readDirectory, readPieceNow, readingTimes } from './section-reads.js'
+import { decodeNote } from './time-notes.js'
+import { Directory, Page } from './time-pages.js'
 import {
   type Section,
   type SectionName,
-  decodeNote,
   decodeSection,
   isSameSection,
   kindOf,
@@ -36,7 +37,7 @@ export class StoredTimes {
   /** Writes before the end of `load`, in their order; undefined after that. */
   #pending: [key: Uint8Array, value: Uint8Array | undefined][] | undefined = []
 
-  /** `cache` keeps the directories of sections. */
+  /** `cache` keeps the directories of sections, and the pages that seeks have read. */
   constructor(store: Store, cache: ByteCache) {
     this.#store = store
     this.#cache = cache
@@ -69,14 +70,34 @@ export class StoredTimes {
   }
 
   /** Resolves with undefined if a merge has replaced the section. */
-  async directoryOf(section: Section): Promise<Uint32Array | undefined> {
+  async directoryOf(section: Section): Promise<Directory | undefined> {
     const key = cacheKeyOf(section)
-    const known = this.#cache.get(key) as Uint32Array | undefined
+    const known = this.#cache.get(key) as Directory | undefined
     if (known !== undefined) return known
     const directory = await readDirectory(this.#store, section)
     if (directory !== undefined && this.#sections.includes(section))
-      this.#cache.set(key, directory, 200 + directory.byteLength)
+      this.#cache.set(key, directory, 200 + directory.bytes)
     return directory
+  }
+
+  /** Like `directoryOf`, for one of `sections`. Also returns undefined if the read would have to wait. */
+  directoryNow(section: Section): Directory | undefined {
+    const key = cacheKeyOf(section)
+    let directory = this.#cache.get(key) as Directory | undefined
+    if (directory !== undefined) return directory
+    directory = readPieceNow(this.#store, section, 0, (value) => new Directory(value))
+    if (directory !== undefined) this.#cache.set(key, directory, 200 + directory.bytes)
+    return directory
+  }
+
+  /** The same for a page. */
+  pageNow(section: Section, directory: Directory, number: number): Page | undefined {
+    const key = `${cacheKeyOf(section)}:${number}`
+    let page = this.#cache.get(key) as Page | undefined
+    if (page !== undefined) return page
+    page = readPieceNow(this.#store, section, number, (value) => new Page(value, directory, number))
+    if (page !== undefined) this.#cache.set(key, page, page.heldBytes)
+    return page
   }
 
   /** Throws GOETHE_CORRUPT if a note or a section is damaged, because any list may lack its entries. */

@@ -5,16 +5,19 @@
  *
  * The first five are its key, by which the entries of a section are sorted. The last one has the number of the topic
  * within the page in its upper 9 bits. The directory has the first key of each page, so a search reads one page.
+ *
+ * A page stores these words as they are, or with the feature `compact` as differences (`packed-entries.ts`).
  */
 import { RecordError, RecordReader, RecordWriter } from '../../contract/format/record.js'
 import type { Keyspace } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
 import { timePageEntries } from '../tuning.js'
 import { type DatedEvent, logList } from './listed-event.js'
+import { entryWords, packEntries, unpackEntries } from './packed-entries.js'
 import { type Section, type SectionName, pageKey, sectionOperation } from './time-records.js'
 
+export { entryWords }
 export const keyWords = 5
-export const entryWords = 6
 const sizeBits = 23
 /** A larger payload counts as this size. */
 const sizeMax = 2 ** sizeBits - 1
@@ -56,6 +59,16 @@ export function countBelow(words: Uint32Array, width: number, key: Uint32Array):
   return low
 }
 
+function idAt(words: Uint32Array, at: number): bigint {
+  scratch.setUint32(0, words[at + 3]!)
+  scratch.setUint32(4, words[at + 4]!)
+  return scratch.getBigUint64(0)
+}
+
+function compareIds(words: Uint32Array, one: number, other: number): number {
+  return words[one + 3]! - words[other + 3]! || words[one + 4]! - words[other + 4]!
+}
+
 /** An id as two words, so that a scan need not make a bigint of each entry. */
 export interface IdWords {
   readonly upper: number
@@ -72,12 +85,19 @@ export class Page {
   readonly #topics: readonly string[]
 
   /** Throws RecordError if the bytes are damaged, or are not the page with this number in the directory. */
-  constructor(value: Uint8Array, directory: Uint32Array, number: number) {
+  constructor(value: Uint8Array, directory: Directory, number: number) {
     const reader = new RecordReader(value)
     this.#topics = reader.text().split(':')
-    this.words = reader.words()
-    if (compareKeys(this.words, 0, directory, (number - 1) * keyWords) !== 0)
+    const plain = reader.words()
+    const count = plain.length === 0 ? reader.number() : 0
+    this.words = count === 0 ? plain : unpackEntries(reader.bytes(), count)
+    if (compareKeys(this.words, 0, directory.keys, (number - 1) * keyWords) !== 0)
       throw new RecordError('it does not begin as its directory says')
+  }
+
+  /** About its size in memory. */
+  get heldBytes(): number {
+    return this.#topics.reduce((sum, { length }) => sum + 32 + length, 300 + this.words.byteLength)
   }
 
   topic(at: number): string {
@@ -85,9 +105,7 @@ export class Page {
   }
 
   id(at: number): bigint {
-    scratch.setUint32(0, this.words[at + 3]!)
-    scratch.setUint32(4, this.words[at + 4]!)
-    return scratch.getBigUint64(0)
+    return idAt(this.words, at)
   }
 
   isIdBelow(at: number, { upper, lower }: IdWords): boolean {
@@ -104,9 +122,39 @@ export class Page {
   }
 }
 
-/** Throws RecordError if the bytes are damaged. */
-export function decodeDirectory(value: Uint8Array): Uint32Array {
-  return new RecordReader(value).words()
+/** What a section has in each of its pages. The first page has the number 1. */
+export class Directory {
+  /** The first key of each page. */
+  readonly keys: Uint32Array
+  /** The lowest and the highest id of each page. Release 0.14 stored none. */
+  readonly #ids: BigUint64Array | undefined
+
+  /** Throws RecordError if the bytes are damaged. */
+  constructor(value: Uint8Array) {
+    const reader = new RecordReader(value)
+    this.keys = reader.words()
+    if (!reader.ended)
+      this.#ids = BigUint64Array.from({ length: 2 * this.pages }, () => reader.id())
+  }
+
+  get pages(): number {
+    return this.keys.length / keyWords
+  }
+
+  get bytes(): number {
+    return this.keys.byteLength + (this.#ids?.byteLength ?? 0)
+  }
+
+  /** The number of the last page that begins before a key; 0 if there is none. */
+  pageBefore(key: Uint32Array): number {
+    return countBelow(this.keys, keyWords, key)
+  }
+
+  /** False if a page has no id with `low <= id < high`. */
+  mayHaveIds(number: number, low: bigint, high: bigint): boolean {
+    const ids = this.#ids
+    return ids === undefined || (ids[2 * number - 2]! < high && ids[2 * number - 1]! >= low)
+  }
 }
 
 /** Makes the operations of a section from its entries, which it gets in their order. */
@@ -115,7 +163,9 @@ export class SectionWriter {
   readonly operations: StoreOperation[] = []
   readonly #times: Keyspace
   readonly #name: SectionName
-  readonly #directory: number[] = []
+  readonly #isCompact: boolean
+  readonly #firstKeys: number[] = []
+  readonly #idBounds = new RecordWriter()
   readonly #page = new Uint32Array(timePageEntries * entryWords)
   readonly #key = new Uint32Array(keyWords)
   readonly #topics = new Map<string, number>()
@@ -125,7 +175,8 @@ export class SectionWriter {
   #firstMs = Infinity
   #lastMs = -Infinity
 
-  constructor(times: Keyspace, name: SectionName) {
+  constructor(times: Keyspace, name: SectionName, isCompact: boolean) {
+    this.#isCompact = isCompact
     this.#times = times
     this.#name = name
   }
@@ -142,7 +193,10 @@ export class SectionWriter {
   finish(removed: number): StoreOperation[] {
     if (this.#entries === 0) return []
     if (this.#at > 0) this.#endPage()
-    this.#put(0, new RecordWriter().words(Uint32Array.from(this.#directory)))
+    this.#put(
+      0,
+      new RecordWriter().words(Uint32Array.from(this.#firstKeys)).raw(this.#idBounds.fields()),
+    )
     const section: Section = {
       entries: this.#entries,
       events: this.#events,
@@ -173,9 +227,22 @@ export class SectionWriter {
   #endPage(): void {
     const words = this.#page.subarray(0, this.#at)
     const topics = [...this.#topics.keys()].join(':')
-    this.#directory.push(...words.subarray(0, keyWords))
-    const writer = new RecordWriter(words.byteLength + topics.length + 32)
-    this.#put(this.#directory.length / keyWords, writer.text(topics).words(words))
+    this.#firstKeys.push(...words.subarray(0, keyWords))
+    let [lowest, highest] = [0, 0]
+    for (let at = entryWords; at < words.length; at += entryWords) {
+      if (compareIds(words, at, highest) > 0) highest = at
+      else if (compareIds(words, at, lowest) < 0) lowest = at
+    }
+    this.#idBounds.id(idAt(words, lowest)).id(idAt(words, highest))
+    const packed = this.#isCompact ? packEntries(words) : undefined
+    const writer = new RecordWriter((packed ?? words).byteLength + topics.length + 32).text(topics)
+    if (packed === undefined) writer.words(words)
+    else
+      writer
+        .number(0)
+        .number(words.length / entryWords)
+        .bytes(packed)
+    this.#put(this.#firstKeys.length / keyWords, writer)
     this.#topics.clear()
     this.#at = 0
   }

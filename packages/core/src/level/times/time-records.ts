@@ -1,7 +1,7 @@
 /**
  * The entries of the `times` sublevel. All of them follow from the events that are out of order:
  *
- *     'c' id                       a note: those events of one commit
+ *     'c' id                       a note: those events of one commit; see time-notes.ts
  *     's' id, generation           a section, which replaces many notes, or several sections
  *     'p' id, generation, number   the directory of a section (number 0), and its pages
  *     't' topic                    the id of the topic's last such event, while the topic has that
@@ -16,7 +16,7 @@
 import { RecordReader, RecordWriter } from '../../contract/format/record.js'
 import { type Keyspace, appendId, trailingId } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
-import type { DatedEvent, ListedEvent } from './listed-event.js'
+import type { DatedEvent } from './listed-event.js'
 
 /** No two sections of a log get the same name. */
 export interface SectionName {
@@ -39,38 +39,8 @@ export function kindOf(times: Keyspace, key: Uint8Array): string {
   return String.fromCharCode(key[times.prefix.length] ?? 0)
 }
 
-/** The note of a commit, and the last ids of its topics. */
-export function noteOperations(
-  times: Keyspace,
-  commitId: bigint,
-  events: readonly ListedEvent[],
-): StoreOperation[] {
-  const writer = new RecordWriter(48 * events.length).number(events.length)
-  let before = ''
-  for (const { topic, id, ms, bytes, lists } of events) {
-    writer.text(topic === before ? '' : topic)
-    writer.id(id).number(storedMs(ms)).number(bytes).words(lists)
-    before = topic
-  }
-  const operations = lastIdOperations(times, events)
-  operations.push({ type: 'put', key: noteKey(times, commitId), value: writer.seal() })
-  return operations
-}
-
 export function noteKey(times: Keyspace, commitId: bigint): Uint8Array {
   return appendId(times.key('c'), commitId)
-}
-
-/** Throws RecordError if the bytes are damaged. */
-export function decodeNote(value: Uint8Array): ListedEvent[] {
-  const reader = new RecordReader(value)
-  const events: ListedEvent[] = []
-  for (let left = reader.number(), topic = ''; left > 0; left--) {
-    topic = reader.text() || topic
-    const [id, ms, bytes] = [reader.id(), readMs(reader), reader.number()]
-    events.push({ topic, id, ms, bytes, lists: reader.words() })
-  }
-  return events
 }
 
 /** The events of each topic must be in the order of their ids. */
@@ -135,11 +105,16 @@ export function decodeSection({ lastId, generation }: SectionName, value: Uint8A
 }
 
 /** The numbers of a record have no sign, so a millisecond before 1970 is stored as its two's complement in 48 bits. */
-function storedMs(ms: number): number {
+export function storedMs(ms: number): number {
   return ms < 0 ? ms + 2 ** 48 : ms
 }
 
-function readMs(reader: RecordReader): number {
+export function readMs(reader: RecordReader): number {
   const stored = reader.number()
   return stored < 2 ** 47 ? stored : stored - 2 ** 48
 }
+
+/** Maps 0, -1, 1, -2 to 0, 1, 2, 3, so that a small difference takes few bytes. */
+export const unsigned = (number: number): number => (number < 0 ? -2 * number - 1 : 2 * number)
+export const signed = (number: number): number =>
+  number % 2 === 1 ? -(number + 1) / 2 : number / 2

@@ -14,6 +14,7 @@ import { type KeyRange, type Keyspace, appendId, trailingId } from '../store/key
 import type { Store, StoreOperation } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
 import type { DatedEvent } from './listed-event.js'
+import { signed, unsigned } from './time-records.js'
 
 const recordIntervals = 64
 
@@ -138,5 +139,3 @@ function byRecord(totals: Totals): Map<number, Totals> {
 
 const firstOfRecord = (interval: number): number =>
   Math.floor(interval / recordIntervals) * recordIntervals
-const unsigned = (number: number): number => (number < 0 ? -2 * number - 1 : 2 * number)
-const signed = (number: number): number => (number % 2 === 1 ? -(number + 1) / 2 : number / 2)

@@ -9,7 +9,11 @@ import { newSection } from '../times/new-section.js'
 import { lastIdOperations } from '../times/time-records.js'
 import { notedEntriesMax } from '../tuning.js'
 
-export async function rebuildTimes(batch: BatchWriter, intervalNs: bigint): Promise<void> {
+export async function rebuildTimes(
+  batch: BatchWriter,
+  intervalNs: bigint,
+  isCompact: boolean,
+): Promise<void> {
   const { store } = batch
   const { times, commits, events } = store.keyspaces
   for await (const [key] of store.scan(times.range(), { keysOnly: true }))
@@ -23,7 +27,7 @@ export async function rebuildTimes(batch: BatchWriter, intervalNs: bigint): Prom
     const all = listed.splice(0)
     entries = 0
     await batch.add(lastIdOperations(times, all))
-    await batch.add(await newSection(store, intervalNs, lastId, { all, kept: all }))
+    await batch.add(await newSection(store, intervalNs, lastId, { all, kept: all }, isCompact))
   }
   for await (const commit of store.scan(commits.range())) {
     const names = await blocksOfCommit(store, commit)

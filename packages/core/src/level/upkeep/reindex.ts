@@ -44,7 +44,9 @@ export async function reindex(store: Store, index: TimeIndexMeta): Promise<void>
       await batch.put(state.indexKey(entry.start), encodeTimeIndexEntry(entry))
     }
   }
-  if (hasFeature((await readMeta(store))!.format, 'times')) await rebuildTimes(batch, intervalNs)
+  const { format } = (await readMeta(store))!
+  if (hasFeature(format, 'times'))
+    await rebuildTimes(batch, intervalNs, hasFeature(format, 'compact'))
   await batch.add([timeIndexMetaOperation(store, { ...index, complete: true })])
   await batch.flush()
 }

@@ -3,11 +3,11 @@ import type { KeptIds } from '../../read/kept-ids.js'
 import type { Store } from '../../store/store.js'
 import { readDirectory, readPages } from '../../times/section-reads.js'
 import {
+  type Directory,
   type Page,
   type SectionWriter,
   compareKeys,
   entryWords,
-  keyWords,
 } from '../../times/time-pages.js'
 import type { Section } from '../../times/time-records.js'
 import { pagesAtATime } from '../../tuning.js'
@@ -57,7 +57,7 @@ class Cursor {
   page: Page | undefined
   at = 0
   readonly #store: Store
-  #directory: Uint32Array | undefined
+  #directory: Directory | undefined
   #ahead: Page[] = []
   #nextNumber = 1
 
@@ -77,7 +77,7 @@ class Cursor {
   async turn(): Promise<void> {
     if (this.#ahead.length === 0) {
       const directory = (this.#directory ??= (await readDirectory(this.#store, this.section))!)
-      const length = Math.min(directory.length / keyWords + 1 - this.#nextNumber, pagesAtATime)
+      const length = Math.min(directory.pages + 1 - this.#nextNumber, pagesAtATime)
       const numbers = Array.from({ length }, () => this.#nextNumber++)
       this.#ahead = (await readPages(this.#store, this.section, directory, numbers))!
     }

@@ -5,6 +5,9 @@
  *
  * A merge writes its pages in many batches, and the last one replaces the sources. Pages without a section are
  * leftovers, of the sources or of an interrupted merge.
+ *
+ * The log gets the feature `compact` with its first section of many notes. So a few late events do not keep release 0.14
+ * from opening it.
  */
 import { queueBytesPerPayload } from '../../../contract/limits.js'
 import { nextTurn } from '../../../contract/support/next-turn.js'
@@ -120,7 +123,7 @@ export class TimeMerges {
   /** Turns the oldest notes into a section in one atomic write, if they are due. */
   async #sortNotes(): Promise<void> {
     if (!this.#areNotesDue()) return
-    const { store, states, times, rewrites, intervalNs } = this.#context
+    const { store, format, states, times, rewrites, intervalNs } = this.#context
     await rewrites.run(async () => {
       const ids: bigint[] = []
       const all: ListedEvent[] = []
@@ -136,10 +139,11 @@ export class TimeMerges {
       for (const event of all)
         if (event.id >= (keptIds.peek(event.topic) ?? (await keptIds.load(event.topic))))
           kept.push(event)
-      const section = await newSection(store, intervalNs, ids.at(-1)!, { all, kept })
-      await this.#write(
-        deletions(ids.map((id) => noteKey(store.keyspaces.times, id))).concat(section),
-      )
+      const isFull = entries >= notedEntriesMax || ids.length >= timeNotesMax
+      const isCompact = isFull ? format.refusal('compact') === undefined : format.has('compact')
+      const section = await newSection(store, intervalNs, ids.at(-1)!, { all, kept }, isCompact)
+      const keys = ids.map((id) => noteKey(store.keyspaces.times, id))
+      await this.#write(deletions(keys).concat(section), isCompact)
       const left = this.#removedOfNotes - (all.length - kept.length)
       this.#removedOfNotes = times.notes.size === 0 ? 0 : Math.max(left, 0)
     })
@@ -164,10 +168,10 @@ export class TimeMerges {
   }
 
   async #merge(sources: readonly Section[]): Promise<void> {
-    const { store, states, times, rewrites } = this.#context
+    const { store, format, states, times, rewrites } = this.#context
     const generation = Math.max(...sources.map((source) => source.generation)) + 1
     const name = { lastId: sources.at(-1)!.lastId, generation }
-    const writer = new SectionWriter(store.keyspaces.times, name)
+    const writer = new SectionWriter(store.keyspaces.times, name, format.has('compact'))
     const merge = new SectionMerge(store, sources, new KeptIds(store, states), writer)
     this.#mayHaveLeftovers = true
     while (await this.#step(merge)) {
@@ -220,10 +224,14 @@ export class TimeMerges {
     return keys
   }
 
-  async #write(operations: StoreOperation[]): Promise<void> {
+  async #write(operations: StoreOperation[], addsFeature = false): Promise<void> {
     if (operations.length === 0) return
-    const work = { parts: [], bytes: queueBytesPerPayload, operations: () => operations }
-    await this.#context.committer.commit(work)
+    const { committer, format } = this.#context
+    await committer.commit({
+      parts: [],
+      bytes: queueBytesPerPayload,
+      operations: () => (addsFeature ? format.add('compact').concat(operations) : operations),
+    })
   }
 }
 

@@ -6,6 +6,7 @@
 import type { VerifyStep } from '../../../contract/api/upkeep-api.js'
 import type { Block } from '../../../contract/format/block.js'
 import { type BlockName, decodeCommit } from '../../format/commit-record.js'
+import { isSearchedTag } from '../../../contract/format/key-tags.js'
 import { labelHash } from '../../../contract/format/label-hash.js'
 import { distancesOf } from '../../../contract/format/merged-ids.js'
 import { appendId, trailingId } from '../../store/keyspace.js'
@@ -97,7 +98,7 @@ async function isIndexed(labels: IndexedLabels, block: Block, afterId: bigint): 
 
 function hasAllLabels(labels: IndexedLabels, block: Block): boolean {
   const { lastId, attributes } = block
-  if (!block.isMerged) return attributes!.hashes().every((hash) => labels.has(hash, lastId))
+  if (!block.isMerged) return attributes!.hashes(true).every((hash) => labels.has(hash, lastId))
   const events = block.events()
   // The label index knows an event by the end of the small block that it came from, whose ids are consecutive.
   const isFound = (kind: 'type' | 'tag', label: string, index: number): boolean => {
@@ -109,6 +110,8 @@ function hasAllLabels(labels: IndexedLabels, block: Block): boolean {
   }
   return events.every(({ type, attributes }, index) => {
     if (type !== undefined && !isFound('type', type, index)) return false
-    return (attributes?.storedTags ?? []).every((tag) => isFound('tag', tag, index))
+    return (attributes?.storedTags ?? []).every(
+      (tag) => !isSearchedTag(tag.charCodeAt(0)) || isFound('tag', tag, index),
+    )
   })
 }

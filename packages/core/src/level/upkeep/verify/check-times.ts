@@ -10,11 +10,11 @@ import { trailingId } from '../../store/keyspace.js'
 import type { StoreEntry } from '../../store/store-scan.js'
 import { decoded } from '../../store/stored-entry.js'
 import { type DatedEvent, listHash, listedEventsOf, logList } from '../../times/listed-event.js'
-import { Page, compareKeys, decodeDirectory, entryWords } from '../../times/time-pages.js'
+import { decodeNote } from '../../times/time-notes.js'
+import { Directory, Page, compareKeys, entryWords } from '../../times/time-pages.js'
 import {
   type Section,
   decodeLastId,
-  decodeNote,
   decodeSection,
   isSameSection,
   kindOf,
@@ -60,7 +60,7 @@ class TimeSums {
 /** How far the check of a section has come. */
 interface SectionWalk {
   readonly section: Section
-  directory?: Uint32Array | undefined
+  directory?: Directory | undefined
   lastPage?: Page | undefined
   entries: number
 }
@@ -181,7 +181,7 @@ export class TimesCheck {
   }
 
   async #checkPage(walk: SectionWalk, number: number, value: Uint8Array): Promise<void> {
-    if (number === 0) return void (walk.directory = decodeDirectory(value))
+    if (number === 0) return void (walk.directory = new Directory(value))
     // Without its directory, the section counts as empty.
     if (walk.directory === undefined) return
     const { section, lastPage } = walk
@@ -195,6 +195,8 @@ export class TimesCheck {
         throw new RecordError('its entries are not sorted')
       if (event.ms < section.firstMs || event.ms > section.lastMs)
         throw new RecordError('it has a time outside its section')
+      if (!walk.directory.mayHaveIds(number, event.id, event.id + 1n))
+        throw new RecordError('it has an id that its directory excludes')
       walk.entries++
       if (event.id >= (this.#kept.peek(event.topic) ?? (await this.#kept.load(event.topic))))
         this.#addEntry(words[at]!, event)
