@@ -42,6 +42,7 @@ const appends: Record<string, Write> = {
   batch: (log, topic, signal) => log.append(topic, [event, event], { signal }),
   condition: (log, topic, signal) => log.append(topic, event, { expect: 1, signal }),
   key: (log, topic, signal) => log.append(topic, event, { idempotencyKey: 'key', signal }),
+  eventKey: (log, topic, signal) => log.append(topic, { ...event, key: 'key' }, { signal }),
   producer: (log, topic, signal) =>
     log.append(topic, event, { producer: { id: 'own', sequence: 1 }, signal }),
   appendAll: (log, topic, signal) =>

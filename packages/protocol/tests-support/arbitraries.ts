@@ -125,7 +125,26 @@ const describedPart: fc.Arbitrary<SentAppend> = plainPart.chain((given) =>
     .map((more) => ({ ...given, ...more })),
 )
 
-export const part: fc.Arbitrary<SentAppend> = fc.oneof(plainPart, describedPart)
+/** Whole milliseconds from the year 1 on, in nanoseconds. */
+const eventTime = fc
+  .oneof(fc.constant(0n), fc.bigInt({ min: -62_135_596_800_000n, max: 2n ** 44n }))
+  .map((ms) => ms * 1_000_000n)
+
+const givenKey = fc.record({ key: label, fingerprint: fc.option(label, { nil: undefined }) })
+
+const partWithOwnFields: fc.Arbitrary<SentAppend> = describedPart
+  .filter(({ payloads }) => payloads.length > 0)
+  .chain((given) => {
+    const each = { minLength: given.payloads.length, maxLength: given.payloads.length }
+    const times = fc
+      .array(fc.option(eventTime, { nil: undefined }), each)
+      .filter((own) => own.some((time) => time !== undefined))
+    return fc
+      .record({ times, keys: fc.array(givenKey, each) }, { requiredKeys: [] })
+      .map((more) => ({ ...given, ...more }))
+  })
+
+export const part: fc.Arbitrary<SentAppend> = fc.oneof(plainPart, describedPart, partWithOwnFields)
 
 /** An append to several topics. */
 export const streamedPart: fc.Arbitrary<StreamedAppend> = fc

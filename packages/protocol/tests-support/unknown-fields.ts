@@ -6,7 +6,7 @@ import * as fc from 'fast-check'
 export const unknownFields: fc.Arbitrary<Uint8Array> = fc
   .array(
     fc.tuple(
-      fc.constantFrom(15, 16, 500, 2 ** 29 - 1),
+      fc.constantFrom(31, 32, 500, 2 ** 29 - 1),
       fc.oneof(
         fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }).map((value) => ({ type: 'varint', value })),
         fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }).map((value) => ({ type: 'fixed64', value })),

@@ -188,12 +188,15 @@ test('no payload is served as a page, a script or a style', async () => {
     headers: invalid,
   })
   expect(refused.status).toBe(415)
-  const cloudEvent = { 'ce-specversion': '1.0', 'ce-id': '1', 'ce-source': '/a', 'ce-type': 'A' }
+  const cloudEvent = { 'ce-specversion': '1.0', 'ce-source': '/a', 'ce-type': 'A' }
   for (const [index, type] of types.entries()) {
     const headers = { 'content-type': type }
     const stream = `/v1/stream/s${index}`
     await app.ask(stream, { method: 'PUT', body: 'Egmont', headers })
-    await app.ask(events, { headers: { ...cloudEvent, ...headers }, ...post })
+    await app.ask(events, {
+      headers: { ...cloudEvent, 'ce-id': String(index), ...headers },
+      ...post,
+    })
     for (const path of [
       stream,
       `${stream}?offset=-1&live=long-poll`,

@@ -5,12 +5,12 @@ import { pointOfId } from '@goethe/core/internal'
 export class SeenHistory {
   /** The last point of an owner that this process has accepted. */
   point: string | undefined
-  /** The last event that this process has appended. A killed owner may not have reported it. */
+  /** The last event that a receipt has named. A killed owner may not have reported it. */
   #lastId = 0n
 
   readonly noteReceipts = <Result extends Receipt | Receipt[]>(result: Result): Result => {
     if (Array.isArray(result)) for (const receipt of result) this.noteReceipts(receipt)
-    else if (result.count > 0 && result.lastId > this.#lastId) this.#lastId = result.lastId
+    else if (result.lastId > this.#lastId) this.#lastId = result.lastId
     return result
   }
 

@@ -5,6 +5,8 @@ import * as core from '@goethe/core'
 import * as schemas from '@goethe/extensions/schemas'
 import { openLog } from '@goethe/store'
 import { workflowRuns, workflows } from '@goethe/workflows'
+import { readConfig } from '../../../packages/server/src/config/read-config.js'
+import { startServer } from '../../../packages/server/src/goethe.js'
 import { serve } from '../../../packages/server/src/serve.js'
 import { buildReleasedLibrary } from '../../../scripts/programs/released-engine.mjs'
 
@@ -12,7 +14,9 @@ export const today = {
   connect,
   connectWeb,
   openLog,
+  readConfig,
   serve,
+  startServer,
   workflowRuns,
   workflows,
   ...core,
@@ -29,6 +33,8 @@ export async function loadLastRelease(): Promise<Goethe> {
     export * from '@goethe/extensions/schemas'
     export { openLog } from '@goethe/store'
     export { workflowRuns, workflows } from '@goethe/workflows'
+    export { readConfig } from './packages/server/src/config/read-config.js'
+    export { startServer } from './packages/server/src/goethe.js'
     export { serve } from './packages/server/src/serve.js'`)
   return (await import(url)) as Goethe
 }

@@ -46,6 +46,7 @@ type Events = Pick<SentAppend, 'payloads' | 'attributes' | 'changes'>
 export function bytesOf({
   payloads,
   attributes,
+  keys,
   unless,
   changes,
   idempotency,
@@ -54,6 +55,8 @@ export function bytesOf({
   let bytes = payloads.length * eventOverheadBytes
   for (const { length } of payloads) bytes += length
   for (const own of attributes ?? []) if (own !== undefined) bytes += characterBytesMax * own.size
+  for (const { key, fingerprint = '' } of keys ?? [])
+    bytes += characterBytesMax * (key.length + fingerprint.length)
   for (const { types = [], tags = [] } of unless?.match ?? []) {
     for (const { length } of [...types, ...tags])
       bytes += eventOverheadBytes + characterBytesMax * length

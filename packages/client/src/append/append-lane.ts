@@ -8,7 +8,7 @@
  * server refuse all later ones.
  */
 import type { ScheduleChanges } from '@goethe/core/internal'
-import type { StreamedAppend } from '@goethe/protocol'
+import { type StreamedAppend, hasOwnFields } from '@goethe/protocol'
 import {
   type CallerCount,
   Group,
@@ -89,7 +89,7 @@ export class AppendLane implements Lane {
     const { expect, unless, producer, time, keepRecords, also, payloads, changes } = part
     const plain =
       (expect ?? unless ?? producer ?? time ?? keepRecords ?? also ?? part.idempotency) ===
-      undefined
+        undefined && !hasOwnFields(part)
     const gathers = plain && bytes <= max && (changes === undefined || payloads.length === 0)
     const last = this.#last
     if (

@@ -7,6 +7,7 @@ import type { GoetheError } from '@goethe/core'
 import type { StreamedAppend } from '@goethe/protocol'
 import type { CallerCount, Group, GroupOutcome, Lane, Member } from './append-group.js'
 import { AppendLane, groupBytesMax } from './append-lane.js'
+import { hasTime } from './append-traits.js'
 import { Fifo } from './fifo.js'
 
 /** Number of idle lanes that are kept at least. */
@@ -167,10 +168,6 @@ export class AppendQueue implements CallerCount {
     for (const [topic, { idle }] of this.#lanes) if (idle) this.#lanes.delete(topic)
     this.#lanesMax = Math.max(idleLanesMax, 2 * this.#lanes.size)
   }
-}
-
-function hasTime({ time }: Pick<StreamedAppend, 'time'>): boolean {
-  return time !== undefined
 }
 
 function follow(group: Group, earlier: Group | undefined): void {

@@ -2,15 +2,15 @@
  * The producers for a client's appends. Each append in flight has its own one, so that a refused
  * append does not make the server refuse the later ones.
  */
-import type { ProducerSequence } from '@goethe/core'
-import { producerResultsMax } from '@goethe/core/internal'
+import { type AppendPart, producerResultsMax } from '@goethe/core/internal'
 import type { GroupOutcome } from './append-group.js'
+import { isRepeatable } from './append-traits.js'
 
 /** An append to one topic, perhaps with parts for other topics; each part gets a sequence. */
-export interface NumberedAppend {
-  topic: string
-  producer: ProducerSequence | undefined
-  idempotency?: object | undefined
+export interface NumberedAppend extends Pick<
+  AppendPart,
+  'topic' | 'producer' | 'idempotency' | 'keys'
+> {
   also?: readonly NumberedAppend[] | undefined
 }
 
@@ -35,12 +35,12 @@ export class ProducerPool {
   }
 
   /**
-   * Gives an append a producer and sequences, unless the caller has named a producer or a key. Call the
+   * Gives an append a producer and sequences, unless the caller has named a producer or keys. Call the
    * returned function with the outcome once that is certain; 'unknown' retires the producer.
    */
   assign(to: { part: NumberedAppend }): ((outcome: GroupOutcome) => void) | undefined {
     const { part } = to
-    if ((part.producer ?? part.idempotency) !== undefined) return undefined
+    if (isRepeatable(part)) return undefined
     const producer = this.#take()
     const { id, sequences } = producer
     if (part.also === undefined) {

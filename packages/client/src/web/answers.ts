@@ -122,8 +122,18 @@ function isPassingStatus(status: number, hasWorked: boolean): boolean {
 /** How a server refuses a path, a field or a value that it does not know. */
 const unknownToServer = /^There is no \w+ \/v1\/|^The (body|query) .*(unknown|expect is|be string)/
 
+/** How a server of release 0.14 refuses an event with its own time or key. */
+const unknownInEvent = /events\[\d+\] has an unknown field '(time|key)'/
+
 /** Creates the error that a server describes. */
 export function errorOfProblem({ code, message, details = {} }: Problem): GoetheError {
+  if (unknownInEvent.test(message)) {
+    return new GoetheError(
+      'GOETHE_FORMAT',
+      "A server of release 0.14 cannot store events with their own 'key' or 'time': upgrade it",
+      { details: { needsNewerServer: true } },
+    )
+  }
   const { firstId, lastId, ...others } = details
   if (unknownToServer.test(message))
     message += '. Upgrade the server if it is older than this client'

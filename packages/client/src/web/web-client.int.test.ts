@@ -113,6 +113,19 @@ describe('appends', () => {
     },
   )
 
+  test('with keys are repeated without a producer, and tell that they were', async () => {
+    const send = vi.fn<typeof fetch>(fetch)
+    const own = client({ fetch: send, random: () => 0 })
+    await own.topics()
+    send.mockImplementationOnce(async (...request) => {
+      await (await fetch(...request)).text()
+      throw new TypeError('The answer is lost')
+    })
+    const receipt = await own.append('t', { payload: '1', key: 'a' })
+    expect(receipt).toMatchObject({ count: 0, lastSequence: 1, repeated: true })
+    expect(await textsOf('t')).toEqual(['1'])
+  })
+
   test('say that their outcome is unknown if they may not be repeated', async () => {
     const own = client({ idempotent: false })
     await own.append('t', '0')

@@ -1,4 +1,4 @@
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
+import { type MessageInitShape, create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runCount } from '../../../core/tests-support/seeds.js'
@@ -91,6 +91,16 @@ describe('requests of appends', () => {
     }
   })
 
+  it.each<[MessageInitShape<typeof AppendRequestSchema>, string]>([
+    [{ topic: 't', events: [{ key: 'a' }] }, 'topic_with_own_fields'],
+    [{ idempotency: { topic: 't', key: 'k' }, events: [{ timeMs: 0n }] }, 'topic_with_own_fields'],
+    [{ topicWithOwnFields: 't', events: [{}, { key: 'a' }] }, 'or none'],
+    [{ topic: 't', schedule: [{ key: 'k', event: { key: 'a' } }] }, 'A scheduled event'],
+  ])('are refused if a server could lose a time or a key: case %#', (request, message) => {
+    const bytes = toBinary(AppendRequestSchema, create(AppendRequestSchema, request))
+    expect(() => decodeAppend(bytes)).toThrow(message)
+  })
+
   it('go no deeper than to what is appended along', () => {
     const one = (bytes: number[]): number[] => [0x32, bytes.length, ...bytes]
     expect(() => decodeAppends(framed(one(one([]))))).toThrow(MessageError)
@@ -139,13 +149,16 @@ function partWith(fields: Partial<SentAppend>): SentAppend {
 
 function messageOf(given: StreamedAppend): AppendRequest {
   const { topic, payloads, attributes, expect: state, unless, producer, time, also = [] } = given
-  const isPlain = attributes === undefined && unless === undefined
+  const { times, keys } = given
+  const isPlain = (attributes ?? unless ?? times ?? keys) === undefined
   const events = payloads.map((payload, index) => ({
     payload,
     ...fieldsOf(attributes?.[index]),
+    ...keys?.[index],
+    ...(times?.[index] !== undefined && { timeMs: times[index] / 1_000_000n }),
   }))
   return create(AppendRequestSchema, {
-    topic,
+    ...((times ?? keys) === undefined ? { topic } : { topicWithOwnFields: topic }),
     ...(isPlain ? { payloads: [...payloads] } : { events }),
     ...(unless !== undefined && { unless: conflictOf(unless) }),
     ...(state !== undefined && {

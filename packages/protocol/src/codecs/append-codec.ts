@@ -2,8 +2,8 @@
  * Hand-written codec for the requests of Append and AppendStream, because one message may carry
  * thousands of appends.
  */
-import type { Expectation, ProducerSequence } from '@goethe/core'
-import { type AppendPart, type EventAttributes, mapped } from '@goethe/core/internal'
+import { type Expectation, GoetheError, type ProducerSequence } from '@goethe/core'
+import { type AppendPart, type EventAttributes, type GivenKey, mapped } from '@goethe/core/internal'
 import {
   type SentConflict,
   conflictSize,
@@ -46,6 +46,7 @@ const fields = {
     eventsWithSchedule: 0x62,
     idempotency: 0x6a,
     timeMs: 0x70,
+    topicWithOwnFields: 0x7a,
   },
   expect: { empty: 0x08, lastId: 0x11, lastSequence: 0x18, exists: 0x20 },
   producer: { id: 0x0a, sequence: 0x10, forgetEarlier: 0x18 },
@@ -68,8 +69,13 @@ export function appendToSend(part: AppendPart): SentAppend {
 }
 
 /** True if the events go into the field `events`. A server that skips it finds no payloads, and so stores nothing. */
-function hasNewEvents({ attributes, unless, changes }: SentAppend): boolean {
-  return attributes !== undefined || unless !== undefined || changes !== undefined
+function hasNewEvents(part: SentAppend): boolean {
+  return (part.attributes ?? part.unless ?? part.changes) !== undefined || hasOwnFields(part)
+}
+
+/** True if events have their own times or keys. The topic then goes into a field that release 0.14 skips too. */
+export function hasOwnFields({ times, keys }: Pick<AppendPart, 'times' | 'keys'>): boolean {
+  return times !== undefined || keys !== undefined
 }
 
 /** Size in bytes of an AppendRequest as a field of an AppendStreamRequest. */
@@ -97,7 +103,7 @@ export function encodeAppend(part: SentAppend): Uint8Array {
 
 /**
  * Decodes an AppendStreamRequest, or an AppendAllRequest, whose entries have no `also`. Payloads are
- * views of the message. Throws MessageError.
+ * views of the message. Throws MessageError or GOETHE_INVALID_ARGUMENT.
  */
 export function decodeAppends(bytes: Uint8Array, mayHaveAlso = true): StreamedAppend[] {
   const reader = new MessageReader(bytes)
@@ -114,17 +120,20 @@ export function decodeAppends(bytes: Uint8Array, mayHaveAlso = true): StreamedAp
   return parts
 }
 
-/** Payloads are views of the message. Throws MessageError. */
+/** Payloads are views of the message. Throws MessageError or GOETHE_INVALID_ARGUMENT. */
 export function decodeAppend(bytes: Uint8Array): SentAppend {
   return readRequest(new MessageReader(bytes), false)
 }
 
 function requestSize(part: StreamedAppend): number {
-  const { topic, payloads, attributes, expect, unless, producer, time, also } = part
-  let size = part.idempotency ? bytesFieldSize(idempotencySize(part)) : textFieldSize(topic)
+  const { payloads, attributes, expect, unless, producer, time, also } = part
+  let size = topicSize(part)
   if (hasNewEvents(part)) {
+    const { times, keys } = part
     for (let index = 0; index < payloads.length; index++) {
-      size += bytesFieldSize(newEventSize(payloads[index]!, attributes?.[index]))
+      size += bytesFieldSize(
+        newEventSize(payloads[index]!, attributes?.[index], times?.[index], keys?.[index]),
+      )
     }
   } else for (const { length } of payloads) size += bytesFieldSize(length)
   if (unless !== undefined) size += bytesFieldSize(conflictSize(unless))
@@ -135,6 +144,24 @@ function requestSize(part: StreamedAppend): number {
   if (part.changes !== undefined) size += changesSize(part.changes)
   for (const other of also ?? []) size += bytesFieldSize(requestSize(other))
   return size
+}
+
+/** With the idempotency key, whose message may have the topic. */
+function topicSize(part: SentAppend): number {
+  const { topic, idempotency } = part
+  if (idempotency === undefined) return textFieldSize(topic)
+  if (!hasOwnFields(part)) return bytesFieldSize(idempotencySize(topic, part))
+  return textFieldSize(topic) + bytesFieldSize(idempotencySize('', part))
+}
+
+function writeTopic(writer: MessageWriter, part: SentAppend): void {
+  const isApart = hasOwnFields(part)
+  if (isApart) writer.textField(fields.request.topicWithOwnFields, part.topic)
+  if (part.idempotency !== undefined) {
+    const topic = isApart ? '' : part.topic
+    writer.varint(fields.request.idempotency).varint(idempotencySize(topic, part))
+    writeIdempotency(writer, topic, part)
+  } else if (!isApart) writer.textField(fields.request.topic, part.topic)
 }
 
 /** A server that does not know `time_ms` finds a time far in the future, and so refuses the append. */
@@ -153,17 +180,16 @@ function producerSize({ id, sequence, forgetEarlier }: ProducerSequence): number
 }
 
 function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
-  const { topic, payloads, attributes, expect, unless, producer, time, also } = part
-  if (part.idempotency) {
-    writeIdempotency(writer.varint(fields.request.idempotency).varint(idempotencySize(part)), part)
-  } else writer.textField(fields.request.topic, topic)
+  const { payloads, attributes, expect, unless, producer, time, also } = part
+  writeTopic(writer, part)
   if (hasNewEvents(part)) {
+    const { times, keys } = part
     const field = part.changes ? fields.request.eventsWithSchedule : fields.request.events
     for (let index = 0; index < payloads.length; index++) {
       const payload = payloads[index]!
       const own = attributes?.[index]
-      writer.varint(field).varint(newEventSize(payload, own))
-      writeNewEvent(writer, payload, own)
+      writer.varint(field).varint(newEventSize(payload, own, times?.[index], keys?.[index]))
+      writeNewEvent(writer, payload, own, times?.[index], keys?.[index])
     }
   } else for (const payload of payloads) writer.bytesField(fields.request.payloads, payload)
   if (unless !== undefined) {
@@ -205,6 +231,9 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
   const payloads: Uint8Array[] = []
   const also: SentAppend[] = []
   let described: (EventAttributes | undefined)[] | undefined
+  let times: (bigint | undefined)[] | undefined
+  let keys: GivenKey[] | undefined
+  let topicApart = ''
   let withSchedule = 0
   let timeMs: bigint | undefined
   const part: StreamedAppend = {
@@ -218,6 +247,9 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
     switch (tag) {
       case fields.request.topic:
         part.topic = reader.string()
+        break
+      case fields.request.topicWithOwnFields:
+        topicApart = reader.string()
         break
       case fields.request.payloads:
         payloads.push(reader.view())
@@ -250,7 +282,10 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
       case fields.request.eventsWithSchedule:
       case fields.request.events: {
         if (tag !== fields.request.events) withSchedule++
-        const { payload, attributes } = readNewEvent(reader)
+        const { payload, attributes, time, key } = readNewEvent(reader)
+        if (time !== undefined) times ??= payloads.map(() => undefined)
+        times?.push(time)
+        if (key !== undefined) (keys ??= []).push(key)
         payloads.push(payload)
         ;(described ??= []).push(attributes)
         break
@@ -279,8 +314,26 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
     if (payloads.length > (described?.length ?? 0)) throw new MessageError(notInEvents)
     if (described?.some((own) => own !== undefined) === true) part.attributes = described
   }
+  if (times !== undefined) part.times = times
+  if (keys !== undefined) {
+    if (keys.length < payloads.length) throw invalid(notAllKeys)
+    part.keys = keys
+  }
+  // The protocol forbids this, because a server that skips these fields would append the events without them.
+  if (part.topic !== '' && (topicApart !== '' || hasOwnFields(part))) throw invalid(topicNotApart)
+  part.topic ||= topicApart
   return part
 }
+
+/** Unlike that of a MessageError, its message reaches the caller. */
+function invalid(message: string): GoetheError {
+  return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
+}
+
+const notAllKeys = "Either all events of a call must have a 'key', or none"
+
+const topicNotApart =
+  "If an event has its own 'time_ms' or 'key', the append must name its topic only in 'topic_with_own_fields'"
 
 const notWithSchedule =
   "An append with 'schedule' or 'unschedule' must have all its events in 'events_with_schedule'"

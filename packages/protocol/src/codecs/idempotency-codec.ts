@@ -7,12 +7,16 @@ type Keyed = Pick<AppendPart, 'topic' | 'idempotency'>
 
 const fields = { topic: 0x0a, key: 0x12, fingerprint: 0x1a } as const
 
-export function idempotencySize({ topic, idempotency }: Keyed): number {
+export function idempotencySize(topic: string, { idempotency }: Keyed): number {
   const { idempotencyKey, fingerprint = '' } = idempotency!
   return textFieldSize(topic) + textFieldSize(idempotencyKey) + textFieldSize(fingerprint)
 }
 
-export function writeIdempotency(writer: MessageWriter, { topic, idempotency }: Keyed): void {
+export function writeIdempotency(
+  writer: MessageWriter,
+  topic: string,
+  { idempotency }: Keyed,
+): void {
   writer.textField(fields.topic, topic)
   writer.textField(fields.key, idempotency!.idempotencyKey)
   writer.textField(fields.fingerprint, idempotency!.fingerprint ?? '')

@@ -1,5 +1,5 @@
 /** Hand-written codec for what an append schedules and unschedules. */
-import type { Recurrence } from '@goethe/core'
+import { GoetheError, type Recurrence } from '@goethe/core'
 import type { CheckedSchedule, ScheduleChanges, WaitingName } from '@goethe/core/internal'
 import { type SentConflict, conflictSize, readConflict, writeConflict } from './conflict-codec.js'
 import type { MessageReader } from '../fields/message-reader.js'
@@ -65,8 +65,7 @@ export function readChange(reader: MessageReader): CheckedSchedule {
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.topic) entry.topic = reader.string()
     else if (tag === fields.key) entry.key = reader.string()
-    else if (tag === fields.event)
-      ({ payload: entry.payload, attributes: entry.attributes } = readNewEvent(reader))
+    else if (tag === fields.event) readEvent(reader, entry)
     else if (tag === fields.at) [entry.atMs, entry.delayMs] = [reader.varint(), undefined]
     else if (tag === fields.delay) [entry.atMs, entry.delayMs] = [undefined, reader.varint()]
     else if (tag === fields.recurrence) entry.recurrence = readRecurrence(reader, entry.recurrence)
@@ -79,6 +78,16 @@ export function readChange(reader: MessageReader): CheckedSchedule {
 }
 
 const noPayload = new Uint8Array(0)
+
+function readEvent(reader: MessageReader, into: CheckedSchedule): void {
+  const { payload, attributes, time, key } = readNewEvent(reader)
+  if ((time ?? key) !== undefined) {
+    const message = "A scheduled event cannot have its own 'time_ms' or 'key'"
+    throw new GoetheError('GOETHE_INVALID_ARGUMENT', message)
+  }
+  into.payload = payload
+  into.attributes = attributes
+}
 
 function entrySize(entry: CheckedSchedule): number {
   const { payload, attributes, atMs, delayMs, recurrence, unless } = entry

@@ -10,7 +10,11 @@ import { MessageError, MessageReader, wireType } from './message-reader.js'
 export const itemCosts = {
   /** An append to one topic. */
   append: 2048,
-  /** An event with a type, tags or metadata, or an item, type or tag of a query. */
+  /** In addition, for an event with a given time, because the log lists it by that time. */
+  time: 768,
+  /** In addition, for an event with a key. */
+  key: 512,
+  /** An event with more than a payload, or an item, type or tag of a query. */
   described: 512,
   /** A plain event, or another small object. */
   event: 256,
@@ -34,7 +38,7 @@ export function tooManyItems(costMax: number): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_TOO_LARGE',
     `The request has too many items. It can have about ${countOf(itemCosts.event)} events or ` +
-      `${countOf(itemCosts.append)} appends, and fewer with types, tags, metadata and conditions. Split it, or ` +
+      `${countOf(itemCosts.append)} appends, and fewer with types, tags, metadata, times, keys and conditions. Split it, or ` +
       'raise limits.messageBytesMax',
   )
 }
@@ -56,6 +60,8 @@ interface FieldCost {
   readonly fields: readonly FieldCost[] | undefined
   /** Counts the values in JSON, or in a packed list. */
   readonly count: ((bytes: Uint8Array) => number) | undefined
+  /** In an append: whether the field is one of its events, or the time of all of them. */
+  readonly role: 'event' | 'time' | undefined
 }
 
 /** Decoders keep the fields that they do not know. */
@@ -64,6 +70,7 @@ const unknownField: FieldCost = {
   wireTypes: 0xff,
   fields: undefined,
   count: undefined,
+  role: undefined,
 }
 
 function costOfFields(
@@ -74,15 +81,19 @@ function costOfFields(
 ): number {
   if (depth > depthMax) throw new MessageError('A message is nested too deeply')
   let cost = 0
+  let events = 0
+  let hasTime = false
   while (cost <= costMax) {
     const tag = reader.tag()
     if (tag === 0) break
-    const { each, wireTypes, fields, count } = costs[tag >>> 3] ?? unknownField
+    const { each, wireTypes, fields, count, role } = costs[tag >>> 3] ?? unknownField
     const hasLength = (tag & 7) === wireType.bytes
     // Generated decoders ignore the wire type, so they would find other fields than were counted.
     if ((wireTypes & (1 << (tag & 7))) === 0)
       throw new MessageError('A field has the wrong wire type')
     cost += each
+    if (role === 'event') events++
+    else if (role === 'time') hasTime = true
     if (fields !== undefined) {
       const outer = reader.enter()
       cost += costOfFields(fields, reader, costMax - cost, depth + 1)
@@ -90,7 +101,7 @@ function costOfFields(
     } else if (count !== undefined && hasLength) cost += itemCosts.value * count(reader.view())
     else reader.skip(tag)
   }
-  return cost
+  return hasTime ? cost + events * itemCosts.time : cost
 }
 
 const known = new WeakMap<DescMessage, FieldCost[]>()
@@ -107,13 +118,24 @@ function fieldCostsOf(desc: DescMessage): readonly FieldCost[] {
         wireTypes: wireTypesOf(field),
         fields,
         count: counterOf(field),
+        role: desc.name === 'AppendRequest' ? appendRoles[field.name] : undefined,
       }
     }
   }
   return costs
 }
 
-function costOfField({ fieldKind, message, scalar, parent }: DescField): number {
+const appendRoles: Readonly<Record<string, FieldCost['role']>> = {
+  payloads: 'event',
+  events: 'event',
+  events_with_schedule: 'event',
+  time: 'time',
+  time_ms: 'time',
+}
+
+function costOfField({ name, fieldKind, message, scalar, parent }: DescField): number {
+  if (parent.name === 'NewEvent' && name === 'time_ms') return itemCosts.time
+  if (parent.name === 'NewEvent' && name === 'key') return itemCosts.key
   if (message?.name === 'AppendRequest') return itemCosts.append
   if (fieldKind !== 'list') return message === undefined ? 0 : itemCosts.event
   if (message !== undefined || parent.name === 'QueryItem') return itemCosts.described

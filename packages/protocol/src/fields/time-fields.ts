@@ -5,7 +5,7 @@
 import { GoetheError } from '@goethe/core'
 import { msOfTime } from '@goethe/core/internal'
 import type { MessageReader } from './message-reader.js'
-import { type MessageWriter, varintFieldSize } from './message-writer.js'
+import { type MessageWriter, varintSize } from './message-writer.js'
 
 const nanosecondsPerMs = 1_000_000n
 
@@ -31,13 +31,22 @@ export function msOfTimeFields({ time, timeMs }: TimeFields): number | undefined
 }
 
 export function timeFieldsSize({ time, timeMs }: TimeFields): number {
-  return (time === undefined ? 0 : 9) + (timeMs === undefined ? 0 : signedFieldSize(timeMs))
+  return (time === undefined ? 0 : 9) + (timeMs === undefined ? 0 : signedFieldSize(Number(timeMs)))
 }
 
 export function writeTimeFields(writer: MessageWriter, tags: Tags, fields: TimeFields): void {
   const { time, timeMs } = fields
   if (time !== undefined) writer.fixed64Field(tags.time, time)
-  if (timeMs !== undefined) writer.varint(tags.timeMs).varint(zigzagOf(timeMs))
+  if (timeMs !== undefined) writeSigned(writer, tags.timeMs, Number(timeMs))
+}
+
+/** Size in bytes of a `sint64` field with a one-byte tag, also for 0. */
+export function signedFieldSize(value: number): number {
+  return 1 + varintSize(zigzagOf(value))
+}
+
+export function writeSigned(writer: MessageWriter, tag: number, value: number): void {
+  writer.varint(tag).varint(zigzagOf(value))
 }
 
 /** Reads a `sint64`. */
@@ -68,10 +77,6 @@ export function unknownTimeError(time: Date): GoetheError {
   )
 }
 
-function signedFieldSize(value: bigint): number {
-  return varintFieldSize(zigzagOf(value) || 1)
-}
-
-function zigzagOf(value: bigint): number {
-  return Number(value < 0n ? -2n * value - 1n : 2n * value)
+function zigzagOf(value: number): number {
+  return value < 0 ? -2 * value - 1 : 2 * value
 }

@@ -1,5 +1,6 @@
 import { CoordinatorMemory } from '@goethe/cluster'
 import { type Clock, systemClock } from '@goethe/core'
+import { openLog } from '@goethe/store'
 import { expect, test } from 'vitest'
 import { seal } from '../../../bucket/src/format/link.js'
 import type { Fault, Request } from '../../../bucket/tests-support/memory-objects.js'
@@ -26,6 +27,26 @@ function stopAt(
     }
   })
 }
+
+test('the keys of events hold through a failover, and after a restore', async () => {
+  await using world = await newWorld()
+  await using cluster = new BucketCluster(world)
+  await cluster.start()
+  const { stores } = cluster
+  const readings = (...days: number[]) =>
+    days.map((day) => ({ data: day, key: `m${day}`, time: `2019-05-0${day}` }))
+  const follower = () => stores.stores.get(stores.followers[0]!)!.forwardingLog!
+  await follower().append('readings', readings(2, 1))
+  await stores.close(stores.leader)
+  await stores.settled()
+  expect(await follower().append('readings', readings(1, 3))).toMatchObject({ count: 1 })
+  await cluster.log.bucket.flush()
+
+  await using restored = await openLog(await world.restore())
+  expect(await restored.append('readings', readings(4, 3, 2))).toMatchObject({ count: 1 })
+  const events = await restored.read('readings').toArray()
+  expect(events.map(({ time }) => time.getUTCDate())).toEqual([2, 1, 3, 4])
+})
 
 test('each leader continues the chain where the last one stopped, without a checkpoint', async () => {
   await using world = await newWorld()

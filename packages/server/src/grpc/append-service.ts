@@ -13,6 +13,7 @@ import {
   type EventAttributes,
   type ScheduleChanges,
   bytesOfChanges,
+  dateOf,
   eventTimeArgument,
   mapped,
 } from '@goethe/core/internal'
@@ -23,6 +24,7 @@ import {
   type StreamedReceipt,
   create,
   goetheError,
+  hasOwnFields,
   itemCosts,
   messageBytesHeader,
   messages,
@@ -277,7 +279,9 @@ function optionsOf({ removed, added }: ScheduleChanges): AppendConditions {
   }
 }
 
-function eventsOf({ payloads, attributes }: SentAppend): readonly (Payload | NewEvent)[] {
+function eventsOf(part: SentAppend): readonly (Payload | NewEvent)[] {
+  const { payloads, attributes } = part
+  if (hasOwnFields(part)) return mapped(payloads, (_, index) => eventWithOwnFields(part, index))
   if (attributes === undefined) return payloads
   return mapped(payloads, (payload, index) => eventOf(payload, attributes[index]))
 }
@@ -285,6 +289,23 @@ function eventsOf({ payloads, attributes }: SentAppend): readonly (Payload | New
 function eventOf(payload: Uint8Array, own: EventAttributes | undefined): Payload | NewEvent {
   if (own === undefined) return payload
   return { payload, type: own.type, tags: own.tags, metadata: metadataOf(own) }
+}
+
+function eventWithOwnFields(
+  { payloads, attributes, times, keys }: SentAppend,
+  index: number,
+): NewEvent {
+  const own = attributes?.[index]
+  const time = times?.[index]
+  return {
+    payload: payloads[index]!,
+    type: own?.type,
+    tags: own?.tags,
+    metadata: own && metadataOf(own),
+    time: time === undefined ? undefined : dateOf(time),
+    key: keys?.[index]!.key,
+    fingerprint: keys?.[index]!.fingerprint,
+  }
 }
 
 function metadataOf(attributes: EventAttributes): object | undefined {
@@ -313,10 +334,11 @@ function sizeInFlight(parts: readonly StreamedAppend[], cost: number): number {
 }
 
 /** How many bytes an append counts for while it is in flight. */
-function bytesOf({ payloads, attributes, changes, also }: StreamedAppend): number {
+function bytesOf({ payloads, attributes, keys, changes, also }: StreamedAppend): number {
   let bytes = payloads.length * payloadOverheadBytes
   for (const { length } of payloads) bytes += length
   for (const own of attributes ?? []) if (own !== undefined) bytes += own.size
+  for (const { key, fingerprint = '' } of keys ?? []) bytes += key.length + fingerprint.length
   for (const part of also ?? []) bytes += bytesOf(part)
   return changes === undefined ? bytes : bytes + bytesOfChanges(changes)
 }

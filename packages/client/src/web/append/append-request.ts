@@ -19,7 +19,8 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     first!.unless === undefined &&
     first!.keepRecords === undefined &&
     first!.changes === undefined &&
-    first!.idempotency === undefined
+    first!.idempotency === undefined &&
+    first!.keys === undefined
   if (!isRaw) return { method: 'POST', path: '/append-all', body: appendJson(entries) }
   const { topic, payloads, expect, producer, time } = first!
   return {

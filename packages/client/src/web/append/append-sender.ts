@@ -14,6 +14,7 @@ import {
   rejectionAtCaller,
 } from '@goethe/core/internal'
 import { neverSent } from '../../append/append-errors.js'
+import { hasTime, isRepeatable } from '../../append/append-traits.js'
 import { ProducerPool } from '../../append/producer-pool.js'
 import type { Requests } from '../requests.js'
 import { uniqueName } from '../unique-name.js'
@@ -68,9 +69,10 @@ export class AppendSender {
   }
 
   append(part: AppendPart, signal?: AbortSignalLike): Promise<Receipt> {
-    const { expect, unless, producer, keepRecords } = part
+    const { expect, unless, keepRecords } = part
     const gathers =
-      (expect ?? unless ?? producer ?? keepRecords ?? part.idempotency) === undefined &&
+      (expect ?? unless ?? keepRecords) === undefined &&
+      !isRepeatable(part) &&
       kindOf(part) !== 'mixed'
     return this.#add([part], gathers, signal, (receipts) => receipts[0]!)
   }
@@ -174,7 +176,7 @@ export class AppendSender {
         bytes += call.bytes
         for (const part of call.parts) {
           events += eventsOf(part)
-          if (part.time !== undefined) times.set(part.topic, (times.get(part.topic) ?? 0) + 1)
+          if (hasTime(part)) times.set(part.topic, (times.get(part.topic) ?? 0) + 1)
         }
         this.#listening.get(call)?.()
         if (!call.gathers) break
@@ -188,12 +190,14 @@ export class AppendSender {
   }
 
   /**
-   * Removes and returns the appends that form a series with one that has a time and conditions. All later appends with a
-   * time would have to wait for its response. An append with a signal stays in the queue, where it can still be aborted.
+   * Removes and returns the appends that form a series with one that has keys, or a time and conditions. Later appends
+   * would have to wait for its response. An append with a signal stays in the queue, where it can still be aborted.
    * So does a row of appends without conditions, which can share one batch and one commit.
    */
   #takeFollowers(first: Call): Call[] {
-    if (first.gathers || !first.topics.includes(timedTopic) || first.bytes > jsonBytesMax) return []
+    const leads =
+      first.topics.includes(timedTopic) || first.parts.some(({ keys }) => keys !== undefined)
+    if (first.gathers || !leads || first.bytes > jsonBytesMax) return []
     const taken: Call[] = []
     const passed: Call[] = []
     const blocked = new Set(this.#busy)
@@ -245,7 +249,7 @@ export class AppendSender {
 
 function topicsOf(parts: readonly AppendPart[]): string[] {
   const topics = parts.map(({ topic }) => topic)
-  if (parts.some(({ time }) => time !== undefined)) topics.push(timedTopic)
+  if (parts.some(hasTime)) topics.push(timedTopic)
   return topics
 }
 
@@ -260,7 +264,7 @@ function mayJoin(
     size.bytes + bytes <= batchBytesMax &&
     kindOf(parts[0]!) === kindOf(first.parts[0]!) &&
     size.events + eventsOf(parts[0]!) <= batchEventsMax &&
-    (parts[0]!.time === undefined || (size.times.get(parts[0]!.topic) ?? 0) < batchTimesMax) &&
+    (!hasTime(parts[0]!) || (size.times.get(parts[0]!.topic) ?? 0) < batchTimesMax) &&
     deadline - first.deadline <= gatherMs
   )
 }
@@ -293,10 +297,11 @@ function sequencesOf({ parts }: Call): number {
 
 function bytesOf(parts: readonly AppendPart[]): number {
   let bytes = 0
-  for (const { payloads, attributes, changes } of parts) {
+  for (const { payloads, attributes, keys, changes } of parts) {
     if (changes !== undefined) bytes += bytesOfChanges(changes)
     for (const { length } of payloads) bytes += length
     for (const own of attributes ?? []) bytes += own?.size ?? 0
+    for (const { key, fingerprint = '' } of keys ?? []) bytes += key.length + fingerprint.length
   }
   return bytes
 }

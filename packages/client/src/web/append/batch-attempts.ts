@@ -8,6 +8,7 @@ import {
   noAnswerInTime,
   unknownOutcome,
 } from '../../append/append-errors.js'
+import { isRepeatable } from '../../append/append-traits.js'
 import type { ProducerPool } from '../../append/producer-pool.js'
 import { asThrown, isPassing, isUndone } from '../../connection/error-kinds.js'
 import { isUnanswered } from '../answers.js'
@@ -46,8 +47,7 @@ export class BatchAttempts {
 
   /** False if another attempt could store the events twice. */
   get maySend(): boolean {
-    const { producer, idempotency } = this.batch.part
-    return (producer ?? idempotency) !== undefined || !this.#mayBeStored
+    return isRepeatable(this.batch.part) || !this.#mayBeStored
   }
 
   /** When a request that goes out now is cut off. */

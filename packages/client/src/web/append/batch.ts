@@ -1,6 +1,7 @@
 /** The appends of one request: one with conditions, or several without. */
 import type { Durability } from '@goethe/core'
 import { type AppendPart, AppendReceipt } from '@goethe/core/internal'
+import { hasTime, isRepeatable } from '../../append/append-traits.js'
 import type { NumberedAppend } from '../../append/producer-pool.js'
 import type { WebRequest } from '../requests.js'
 import { appendJson, appendRequest } from './append-request.js'
@@ -61,7 +62,7 @@ export class Batch {
   /** Gives each caller its part of the receipts. */
   resolve(receipts: readonly ReceiptJson[]): void {
     for (const { parts, resolve } of this.calls) {
-      const isNamed = (parts[0]!.producer ?? parts[0]!.idempotency) !== undefined
+      const isNamed = parts.some(isRepeatable)
       const own = parts.map((part) => {
         const { entry, before } = this.#places.get(part)!
         const { firstId, firstSequence, count, durability, repeated } = receipts[entry]!
@@ -105,10 +106,9 @@ export class Batch {
     const lastOf = new Map<string, number>()
     const counts: number[] = []
     for (const part of this.calls.flatMap(({ parts }) => parts)) {
-      const { topic, payloads, time } = part
+      const { topic, payloads } = part
       const last = lastOf.get(topic)
-      const joins =
-        last !== undefined && time === undefined && entries[last]![0]!.time === undefined
+      const joins = last !== undefined && !hasTime(part) && !hasTime(entries[last]![0]!)
       const entry = joins ? last : entries.push([]) - 1
       lastOf.set(topic, entry)
       const before = counts[entry] ?? 0

@@ -5,6 +5,7 @@ import {
   type CheckedConflict,
   type CheckedSchedule,
   type EventAttributes,
+  type GivenKey,
   base64,
   itemsOf,
   topicsArgument,
@@ -25,7 +26,9 @@ export function entryJson(part: AppendPart): string {
     keepRecords,
     unschedule: part.changes?.removed,
   })
-  const events = payloads.map((payload, index) => eventJson(payload, attributes?.[index]))
+  const events = payloads.map((payload, index) =>
+    eventJson(payload, attributes?.[index], part.times?.[index], part.keys?.[index]),
+  )
   const schedule = part.changes
     ? `,"schedule":[${part.changes.added.map(scheduleJson).join(',')}]`
     : ''
@@ -49,13 +52,20 @@ export function expectText(expect: Expectation): string {
   return typeof expect === 'number' ? `seq:${expect}` : String(expect)
 }
 
-function eventJson(payload: Uint8Array, attributes: EventAttributes | undefined): string {
+function eventJson(
+  payload: Uint8Array,
+  attributes: EventAttributes | undefined,
+  time?: bigint,
+  key?: GivenKey,
+): string {
   // JSON takes six characters for a zero byte.
   const text = payload.includes(0) ? undefined : textOfBytes(payload)
   let fields =
     text === undefined
       ? `"payloadBase64":"${base64(payload)}"`
       : `"payload":${JSON.stringify(text)}`
+  if (time !== undefined) fields = `"time":"${idText(time)}",${fields}`
+  if (key !== undefined) fields = `${JSON.stringify(key).slice(1, -1)},${fields}`
   if (attributes === undefined) return `{${fields}}`
   const { type, tags, metadataJson } = attributes
   if (metadataJson !== undefined) fields = `"metadata":${metadataJson},${fields}`

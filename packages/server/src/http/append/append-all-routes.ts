@@ -11,12 +11,12 @@ import { noteError } from '../call/answer-errors.js'
 import { type EntryConditions, conditionsOfEntry } from './append-conditions.js'
 import { appendAllBody, conditionNames, receiptSchema } from './append-schemas.js'
 import { appendSeries, seriesMax } from './append-series.js'
-import type { Spend } from '../bodies/body-cost.js'
+import { type Spend, costOfTimesAndKeys } from '../bodies/body-cost.js'
 import { logOf, sendJson } from '../call/call.js'
 import { takeEntriesBodies } from '../bodies/entries-body.js'
 import { eventOfJson } from './event-input.js'
 import { receiptJson } from '../call/event-json.js'
-import { idempotencyKeyOf } from './idempotency-key.js'
+import { idempotencyKeyOf, needsNoKey } from './idempotency-key.js'
 import { type ScheduleJson, scheduleOfJson } from './schedule-input.js'
 import { answers, object, problemSchema } from '../parameters/schemas.js'
 
@@ -99,7 +99,7 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         return { entries, options: { idempotencyKey, fingerprint, signal: request.call.gone } }
       })
       const needsHeader = appends.some(
-        ({ entries, options }) => (options.idempotencyKey ?? entries[0]!.producer) === undefined,
+        ({ entries, options }) => options.idempotencyKey === undefined && !needsNoKey(entries),
       )
       if (needsHeader && request.headers['idempotency-key'] !== undefined) throw keyInHeader()
       const outcomes = await appendSeries(logOf(request), appends, context.clock)
@@ -118,10 +118,10 @@ type Entry = AppendEntry &
 
 /** Errors name the place of an event, behind `path`. */
 function entriesOf({ entries }: AppendJson, path: string, now: bigint, spend: Spend): Entry[] {
-  return entries.map(({ topic, events, schedule, unschedule, ...conditions }, entry) => ({
+  const parsed = entries.map(({ topic, events, schedule, unschedule, ...conditions }, entry) => ({
     topic,
     payloads: events.map((event, index) =>
-      eventOfJson(event, `${path}entries[${entry}].events[${index}]`, spend),
+      eventOfJson(event, `${path}entries[${entry}].events[${index}]`, now, spend),
     ),
     ...conditionsOfEntry(conditions, now),
     schedule: schedule?.map((json, index) =>
@@ -129,6 +129,8 @@ function entriesOf({ entries }: AppendJson, path: string, now: bigint, spend: Sp
     ),
     unschedule,
   }))
+  for (const { payloads, time } of parsed) spend(costOfTimesAndKeys(payloads, time))
+  return parsed
 }
 
 function keyInHeader(): GoetheError {

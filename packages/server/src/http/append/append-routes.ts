@@ -5,10 +5,10 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../../server-context.js'
 import { logOf, sendJson } from '../call/call.js'
 import { type QueryConditions, conditionsOfQuery } from './append-conditions.js'
-import { spenderOf } from '../bodies/body-cost.js'
+import { type Spend, costOfTimesAndKeys, spenderOf } from '../bodies/body-cost.js'
 import { eventsOfBody } from './body-events.js'
 import { hasCloudEvents } from './cloud-event-bodies.js'
-import { appendCloudEvents } from './cloud-event-times.js'
+import { appendCloudEvents } from './cloud-event-append.js'
 import { checkedEvent } from './event-input.js'
 import { receiptJson } from '../call/event-json.js'
 import { answers, topicParams } from '../parameters/schemas.js'
@@ -38,8 +38,8 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
           'A list of application/json and the lines of application/x-ndjson describe events in ' +
           'JSON; each element of application/cloudevents-batch+json is an event; any other body ' +
           'is one event as it is. CloudEvents set the type, tags, metadata and time, also by headers such ' +
-          'as ce-type. Conditions may also be headers, such as Goethe-Expect. The header ' +
-          'Idempotency-Key makes the request safe to repeat.',
+          'as ce-type, and a repeated source and id is stored once. Conditions may also be headers, such as ' +
+          'Goethe-Expect. The keys of the events, or the header Idempotency-Key, make the request safe to repeat.',
         tags: ['events'],
         params: topicParams,
         querystring: appendQuery,
@@ -64,24 +64,25 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
       },
     },
     async (request, reply) => {
-      const { params, query, headers, call } = request
+      const { params, query, headers, call, body = Buffer.alloc(0) } = request
       const now = context.clock.now()
       const conditions = conditionsOfQuery(request, now)
+      const spend = spenderOf(context, request, body)
+      const events = [eventsOf(request, body, now, spend)].flat()
+      // CloudEvents allow an empty batch. The right to append was checked before the body was read.
+      if (events.length === 0) return reply.code(204).send()
+      spend(costOfTimesAndKeys(events, conditions.time))
+      const areCloudEvents = !query.raw && hasCloudEvents(headers, query.onlyData === true)
+      // Release 0.14 stores CloudEvents under the header, so they still need it.
+      const entry = { ...conditions, payloads: areCloudEvents ? [] : events }
       const options = {
-        idempotencyKey: idempotencyKeyOf(headers, [conditions]),
+        idempotencyKey: idempotencyKeyOf(headers, [entry]),
         ...conditions,
         signal: call.gone,
       }
-      const events = eventsOf(context, request)
-      // CloudEvents allow an empty batch. The right to append was checked before the body was read.
-      if (Array.isArray(events) && events.length === 0) return reply.code(204).send()
       const log = logOf(request)
-      const hasTimes =
-        conditions.time === undefined &&
-        !query.raw &&
-        hasCloudEvents(headers, query.onlyData === true)
-      const receipt = await (hasTimes
-        ? appendCloudEvents(log, params.topic, [events].flat() as NewEvent[], options, now)
+      const receipt = await (areCloudEvents
+        ? appendCloudEvents(log, params.topic, events as NewEvent[], options)
         : log.append(params.topic, events, options))
       return sendJson(reply, JSON.stringify(receiptJson(receipt)))
     },
@@ -89,20 +90,15 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
 }
 
 function eventsOf(
-  context: ServerContext,
-  {
-    call,
-    query,
-    body = Buffer.alloc(0),
-    headers,
-  }: FastifyRequest<{ Querystring: AppendQuery; Body: Buffer | undefined }>,
+  { query, headers }: FastifyRequest<{ Querystring: AppendQuery }>,
+  body: Buffer,
+  now: bigint,
+  spend: Spend,
 ): Uint8Array | NewEvent | (Uint8Array | NewEvent)[] {
   const { type, tag: tags, raw, onlyData } = query
   const hasLabels = type !== undefined || tags !== undefined
   const events =
-    raw === true
-      ? body
-      : eventsOfBody(body, headers, spenderOf(context, { call }, body), { onlyData, hasLabels })
+    raw === true ? body : eventsOfBody(body, headers, now, spend, { onlyData, hasLabels })
   if (!hasLabels) return events
   if (isBytes(events)) {
     return checkedEvent({ type, tags, payload: events }, 'The event')

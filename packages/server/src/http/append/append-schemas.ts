@@ -19,7 +19,10 @@ const conditionProperties = {
   },
   producerId: { type: 'string', description: 'Makes a retry safe, with producerSequence' },
   producerSequence: { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER },
-  time: { ...time, description: `When the events happened. ${time.description}` },
+  time: {
+    ...time,
+    description: `When the events without their own time happened. ${time.description}`,
+  },
 }
 
 export const appendQuery = object({
@@ -51,6 +54,17 @@ export const conditionNames = [
 export const eventInput = {
   ...object({
     ...eventAttributes,
+    time: { ...time, description: `When it happened. ${time.description}` },
+    key: {
+      type: 'string',
+      description:
+        'The log skips the event if its topic has one with this key. Give a key to all events of a request, or to none',
+    },
+    fingerprint: {
+      type: 'string',
+      description:
+        'Stands for the payload, type and tags when the log compares two events with the same key',
+    },
     payload: { type: 'string', description: 'As UTF-8 text' },
     data: { description: 'As any JSON value' },
     payloadJson: { description: "The same as 'data'" },
@@ -158,7 +172,7 @@ export const receiptSchema = object({
   lastId: idSchema,
   firstSequence: count,
   lastSequence: count,
-  count,
+  count: { ...count, description: 'Without the events that were skipped for their keys' },
   durability: { type: 'string', enum: ['memory', 'os', 'fsync'] },
   repeated: { type: 'boolean' },
   ...warningsProperty,

@@ -30,21 +30,23 @@ const defaultTypes = new Set(['application/x-www-form-urlencoded', 'text/plain']
 /**
  * Returns several events for a JSON array, JSON lines or a batch of CloudEvents, and one event for
  * any other body. `onlyData` is for CloudEvents, and `hasLabels` says that the query has a type or tags.
- * Throws GOETHE_INVALID_ARGUMENT.
+ * Relative times refer to `now`. Throws GOETHE_INVALID_ARGUMENT.
  */
 export function eventsOfBody(
   body: Uint8Array,
   headers: IncomingHttpHeaders,
+  now: bigint,
   spend: Spend,
   { onlyData = false, hasLabels }: { onlyData: boolean | undefined; hasLabels: boolean },
 ): Uint8Array | NewEvent | (Uint8Array | NewEvent)[] {
-  const cloudEvents = cloudEventsOfBody(body, headers, spend, onlyData)
+  const cloudEvents = cloudEventsOfBody(body, headers, now, spend, onlyData)
   if (cloudEvents !== undefined) return cloudEvents
   const { type, charset } = contentTypeOf({ headers })
-  if (lineTypes.has(type)) return some(eventsOfLines(textOfBody(body, 'The body', charset), spend))
+  if (lineTypes.has(type))
+    return some(eventsOfLines(textOfBody(body, 'The body', charset), now, spend))
   if (type === 'application/json') {
     const text = textOfBody(body, 'The body', charset)
-    if (checkJsonText(text, 'The body')) return some(eventsOfList(text, spend))
+    if (checkJsonText(text, 'The body')) return some(eventsOfList(text, now, spend))
     if (!hasLabels) refuseEnvelope(text)
   }
   if (defaultTypes.has(type) && !hasLabels) refuseUndeclaredEvents(body)
@@ -71,13 +73,13 @@ function refuseUndeclaredEvents(body: Uint8Array): void {
   )
 }
 
-function eventsOfList(text: string, spend: Spend): (Uint8Array | NewEvent)[] {
+function eventsOfList(text: string, now: bigint, spend: Spend): (Uint8Array | NewEvent)[] {
   return elementsOfJson(text, () => spend(itemCosts.event)).map((event, index) =>
-    eventOfJson(event, `The event [${index}]`, spend),
+    eventOfJson(event, `The event [${index}]`, now, spend),
   )
 }
 
-function eventsOfLines(text: string, spend: Spend): (Uint8Array | NewEvent)[] {
+function eventsOfLines(text: string, now: bigint, spend: Spend): (Uint8Array | NewEvent)[] {
   const found: (Uint8Array | NewEvent)[] = []
   for (let start = 0, end = 0, number = 1; start < text.length; start = end + 1, number++) {
     end = text.indexOf('\n', start)
@@ -88,7 +90,7 @@ function eventsOfLines(text: string, spend: Spend): (Uint8Array | NewEvent)[] {
     if (isBlank) continue
     const place = `Line ${number}`
     checkJsonText(line, place)
-    found.push(eventOfJson(line, place, spend))
+    found.push(eventOfJson(line, place, now, spend))
   }
   return found
 }

@@ -1,6 +1,6 @@
 /**
  * CloudEvents to append: in the binary mode, in the structured mode, or a batch. Each gets the type,
- * tags and metadata that its attributes say.
+ * tags, metadata, time and key that its attributes say.
  *
  * The payload is what has arrived: the data in the binary mode, and otherwise the whole CloudEvent. With
  * `onlyData`, the payload is always the data, and the server refuses anything else than CloudEvents.
@@ -11,7 +11,6 @@ import {
   attributesOfHeaders,
   cloudEventOfJson,
   cloudEventType,
-  newEventOf,
   withBytes,
 } from '@goethe/extensions/cloudevents'
 import { itemCosts } from '@goethe/protocol'
@@ -24,6 +23,7 @@ import {
 } from '@goethe/protocol/text'
 import type { Spend } from '../bodies/body-cost.js'
 import { contentTypeOf, isStoredAsUtf8 } from '../bodies/content-type.js'
+import { eventOfCloudEvent } from './cloud-event-input.js'
 import { checkedEvent } from './event-input.js'
 
 const encoder = new TextEncoder()
@@ -39,28 +39,29 @@ export function hasCloudEvents(headers: IncomingHttpHeaders, onlyData: boolean):
 export function cloudEventsOfBody(
   body: Uint8Array,
   headers: IncomingHttpHeaders,
+  now: bigint,
   spend: Spend,
   onlyData: boolean,
 ): NewEvent | NewEvent[] | undefined {
   if (!hasCloudEvents(headers, onlyData)) return undefined
   const { type, charset } = contentTypeOf({ headers })
   if (type === batchType) {
-    return eventsOfBatch(textOfBody(body, 'The body', charset), spend, onlyData)
+    return eventsOfBatch(textOfBody(body, 'The body', charset), now, spend, onlyData)
   }
   if (type === cloudEventType) {
     const json = utf8OfBody(body, charset)
-    return withRemedy(() => eventOfJson(json, 'The body', onlyData))
+    return withRemedy(() => eventOfJson(json, 'The body', now, onlyData))
   }
   const data = isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
   return withRemedy(() => {
     const attributes = attributesOfHeaders(headers, 'The request', onlyData)
     // The charset of a body that was converted to UTF-8 is no longer true.
     const given = data === body ? attributes : new Map(attributes).set('datacontenttype', type)
-    return checkedEvent(newEventOf(given, data), 'The request')
+    return checkedEvent(eventOfCloudEvent(given, data, data, now), 'The request')
   })
 }
 
-function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): NewEvent[] {
+function eventsOfBatch(text: string, now: bigint, spend: Spend, onlyData: boolean): NewEvent[] {
   if (!checkJsonText(text, 'The body')) {
     throw invalid('A batch of CloudEvents must be a JSON array')
   }
@@ -70,23 +71,21 @@ function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): NewEvent[
       throw invalid(`${place} is not a CloudEvent, because it is not an object`)
     }
     const json = encoder.encode(compactJson(element))
-    const event = withRemedy(() => eventOfJson(json, place, onlyData))
+    const event = withRemedy(() => eventOfJson(json, place, now, onlyData))
     const { tags = [], metadata = {} } = event
     spend(itemCosts.value * (tags.length + Object.keys(metadata).length))
     return event
   })
 }
 
-function eventOfJson(body: Uint8Array, place: string, onlyData: boolean): NewEvent {
+function eventOfJson(body: Uint8Array, place: string, now: bigint, onlyData: boolean): NewEvent {
   const text = textOfBody(body, place)
   checkJsonText(text, place)
   const event = cloudEventOfJson(text, place)
-  if (onlyData) {
-    const { attributes, bytes } = withBytes(event)
-    return checkedEvent(newEventOf(attributes, bytes), place)
-  }
-  const attributes = new Map(event.attributes).set('datacontenttype', cloudEventType)
-  return checkedEvent(newEventOf(attributes, body), place)
+  const { attributes, bytes } = withBytes(event)
+  if (onlyData) return checkedEvent(eventOfCloudEvent(attributes, bytes, bytes, now), place)
+  const ofWhole = new Map(event.attributes).set('datacontenttype', cloudEventType)
+  return checkedEvent(eventOfCloudEvent(ofWhole, body, bytes, now), place)
 }
 
 /** Adds the way on to the error for an invalid CloudEvent. */

@@ -120,7 +120,8 @@ describe('appending CloudEvents', () => {
       headers: { 'content-type': batchType },
       body: `[${String(photo)},${String(text)},{"specversion":"1.0","id":"1","source":"/a","type":"t","data":{"n": 1.0}}]`,
     }
-    for (const message of [HTTP.binary(placed), HTTP.structured(placed), batch]) {
+    const other = placed.cloneWith({ id: 'e-2' })
+    for (const message of [HTTP.binary(placed), HTTP.structured(other), batch]) {
       expect((await send(message, '?onlyData=true')).status).toBe(200)
     }
     expect(await read()).toMatchObject([
@@ -130,6 +131,24 @@ describe('appending CloudEvents', () => {
       { payload: '<a/>', metadata: { datacontenttype: 'text/xml' } },
       { payload: '{"n":1.0}', metadata: { datacontenttype: 'application/json' } },
     ])
+  })
+
+  test('a repeated source and id is stored once, in whichever mode and with whichever header', async () => {
+    const batchOf = (...events: CloudEvent<unknown>[]) => ({
+      headers: { 'content-type': batchType, 'idempotency-key': crypto.randomUUID() },
+      body: JSON.stringify(events),
+    })
+    const retry = placed.cloneWith({ traceparent: `00-${'1'.repeat(32)}-${'2'.repeat(16)}-01` })
+    const other = placed.cloneWith({ source: '/other' })
+    await send(HTTP.binary(placed))
+    expect((await send(HTTP.structured(retry))).json).toMatchObject({ count: 0, repeated: true })
+    expect((await send(batchOf(placed, other))).json).toMatchObject({ count: 1, repeated: false })
+    const reused = other.cloneWith({ data: { item: 'Egmont' } })
+    expect(await send(batchOf(placed.cloneWith({ id: 'e-2' }), reused))).toMatchObject({
+      status: 409,
+      json: { message: expect.stringContaining("The CloudEvent [1] has the 'source' and 'id'") },
+    })
+    expect(await read()).toHaveLength(2)
   })
 
   test('a JSON list in the binary mode is one event', async () => {

@@ -43,3 +43,24 @@ test('a producer takes the place of the header', async () => {
   )
   expect(both.status).toBe(400)
 })
+
+test('the keys of events take the place of the header, and need no right to read', async () => {
+  await using server = (await startLimitedServer()).server
+  const headers = { authorization: `Bearer ${tokenWithout('read')}`, 'idempotency-key': 'k' }
+  const send = (path: string, body: object) => server.send('POST', `/v1/${path}`, body, headers)
+  const events = [{ data: 1, key: 'a', time: '2019-05-03' }]
+  const { json: first } = await send('topics/a/events', events)
+  const skipped = { receipts: [{ ...first, count: 0, repeated: true }] }
+  const entries = [{ topic: 'a', events }]
+  expect((await send('append-all', { entries })).json).toEqual(skipped)
+  expect((await send('append-each', { appends: [{ entries }] })).json).toEqual({
+    results: [skipped],
+  })
+  const conflict = await send('topics/a/events', [{ data: 2, key: 'a' }])
+  expect([conflict.status, conflict.json['details']]).toEqual([
+    409,
+    { topic: 'a', idempotencyKey: 'a' },
+  ])
+  for (const wrong of [{ time: 1_556_841_600 }, { time: 'soon' }, { key: 7 }, { fingerprint: 'f' }])
+    expect((await send('topics/a/events', [wrong])).json['message']).toMatch(/^The event \[0\]/)
+})

@@ -24,7 +24,7 @@ export function scheduleOfJson(
 ): ScheduleEntry {
   return {
     ...others,
-    event: eventOfJson(event, place, spend),
+    event: eventOfJson(event, place, now, spend),
     // Rounded up, so that the event is never early.
     at:
       at === undefined ? at : new Date(Number((parseTime('at', at, now) + 999_999n) / 1_000_000n)),

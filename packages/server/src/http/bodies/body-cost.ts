@@ -1,4 +1,5 @@
-import { costMaxOf, tooManyItems } from '@goethe/protocol'
+import type { NewEvent } from '@goethe/core'
+import { costMaxOf, itemCosts, tooManyItems } from '@goethe/protocol'
 import type { FastifyRequest } from 'fastify'
 import type { ServerContext } from '../../server-context.js'
 
@@ -30,4 +31,17 @@ export function spenderOf(
     call.releaseAtEnd(admission.bytes(more, call.identity))
     reserved += more
   }
+}
+
+/** What the log needs for the times and keys of parsed events. `time` is that of their append. */
+export function costOfTimesAndKeys(
+  events: readonly (Uint8Array | NewEvent)[],
+  time: NewEvent['time'],
+): number {
+  let cost = 0
+  for (const event of events as readonly NewEvent[]) {
+    if ((event.time ?? time) !== undefined) cost += itemCosts.time
+    if (event.key !== undefined) cost += itemCosts.key
+  }
+  return cost
 }

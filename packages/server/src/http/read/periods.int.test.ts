@@ -128,41 +128,6 @@ onEachStore(({ startTestServer }) => {
     expect((await followed).map((event) => event.text())).toEqual(['late'])
   })
 
-  test('a retried batch of CloudEvents is repeated, in whichever form it was stored', async () => {
-    const server = await withScans()
-    const send = async (query: string, key?: string, times = ['2019-05-03', '2019-05-02']) => {
-      const batch = times.map((day, id) => {
-        return {
-          specversion: '1.0',
-          id: `${id}`,
-          source: '/s',
-          type: 'T',
-          time: `${day}T00:00:00Z`,
-        }
-      })
-      const headers = {
-        'content-type': 'application/cloudevents-batch+json',
-        ...(key !== undefined && { 'idempotency-key': key }),
-      }
-      // Without the attributes in the payload, another time stands for another reading of the clock.
-      const path = `/v1/topics/cloud/events?onlyData=true&${query}`
-      return (await server.send('POST', path, JSON.stringify(batch), headers)).json
-    }
-    const repeated = { repeated: true, count: 2 }
-    const future = ['2999-01-01', '2999-01-02']
-    await send('time=now', 'one')
-    expect(await send('', 'one')).toMatchObject(repeated)
-    await send('', 'each')
-    expect(await send('', 'each', future)).toMatchObject(repeated)
-    const producer = 'producerId=scanner&producerSequence=0'
-    await send(producer, undefined, future)
-    expect(await send(producer)).toMatchObject(repeated)
-    expect(await send('', 'one', [...future, '2019-05-01'])).toMatchObject({
-      code: 'GOETHE_CONFLICT',
-    })
-    expect((await server.server.log.describe('cloud')).count).toBe(6)
-  })
-
   test("a seek takes 'latest', and a topic tells its times", async () => {
     const server = await withScans()
     await server.server.log.append('scans', '3', { time: '2019-05-03' })
@@ -200,9 +165,10 @@ onEachStore(({ startTestServer }) => {
 
   test('a CloudEvent keeps its time, also in a batch', async () => {
     const server = await withScans()
+    let id = 0
     const send = (query: string, ...times: (string | undefined)[]) => {
-      const batch = times.map((time, id) => {
-        return { specversion: '1.0', id: `${id}`, source: '/scanner', type: 'Scanned', time }
+      const batch = times.map((time) => {
+        return { specversion: '1.0', id: `${id++}`, source: '/scanner', type: 'Scanned', time }
       })
       const headers = { 'content-type': 'application/cloudevents-batch+json' }
       return server.send('POST', `/v1/topics/cloud/events?${query}`, JSON.stringify(batch), headers)
@@ -211,15 +177,14 @@ onEachStore(({ startTestServer }) => {
     const { json } = await send('expect=empty', ...times, '2999-01-01T00:00:00Z')
     expect(json).toMatchObject({ count: 4, firstSequence: 1, lastSequence: 4 })
     const producer = 'producerId=scanner&producerSequence=0'
-    expect((await send(producer, ...times)).json['message']).toContain('time=now')
-    await send(producer, times[1], times[1])
+    await send(producer, times[1], times[0])
     await send('time=2019-05-09', ...times.slice(0, 1))
     const stored = await server.server.log.read('cloud', { until: '2020-01-01' }).toArray()
     expect(stored.map(({ sequence, time }) => [sequence, time.getUTCDate()])).toEqual([
       [2, 2],
       [5, 2],
-      [6, 2],
       [1, 3],
+      [6, 3],
       [7, 9],
     ])
   })

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/append.proto.
  */
 export const file_goethe_v1_append: GenFile = /*@__PURE__*/
-  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEiigQKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAgSKgoIc2NoZWR1bGUYCiADKAsyGC5nb2V0aGUudjEuU2NoZWR1bGVFbnRyeRIuCgp1bnNjaGVkdWxlGAsgAygLMhouZ29ldGhlLnYxLlVuc2NoZWR1bGVFbnRyeRIxChRldmVudHNfd2l0aF9zY2hlZHVsZRgMIAMoCzITLmdvZXRoZS52MS5OZXdFdmVudBIrCgtpZGVtcG90ZW5jeRgNIAEoCzIWLmdvZXRoZS52MS5JZGVtcG90ZW5jeRIUCgd0aW1lX21zGA4gASgSSAGIAQFCBwoFX3RpbWVCCgoIX3RpbWVfbXMiPgoLSWRlbXBvdGVuY3kSDQoFdG9waWMYASABKAkSCwoDa2V5GAIgASgJEhMKC2ZpbmdlcnByaW50GAMgASgJItUBCg1TY2hlZHVsZUVudHJ5Eg0KBXRvcGljGAEgASgJEgsKA2tleRgCIAEoCRIiCgVldmVudBgDIAEoCzITLmdvZXRoZS52MS5OZXdFdmVudBIPCgVhdF9tcxgEIAEoBEgAEhIKCGRlbGF5X21zGAUgASgESAASLAoGdW5sZXNzGAYgASgLMhwuZ29ldGhlLnYxLkNvbmZsaWN0aW5nRXZlbnRzEikKCnJlY3VycmVuY2UYByABKAsyFS5nb2V0aGUudjEuUmVjdXJyZW5jZUIGCgR0aW1lIj8KClJlY3VycmVuY2USDAoEY3JvbhgBIAEoCRIRCgl0aW1lX3pvbmUYAiABKAkSEAoIZXZlcnlfbXMYAyABKAQiLQoPVW5zY2hlZHVsZUVudHJ5Eg0KBXRvcGljGAEgASgJEgsKA2tleRgCIAEoCSJJCghOZXdFdmVudBIPCgdwYXlsb2FkGAEgASgMEgwKBHR5cGUYAiABKAkSDAoEdGFncxgDIAMoCRIQCghtZXRhZGF0YRgEIAEoCSJsChFDb25mbGljdGluZ0V2ZW50cxIjCgVtYXRjaBgBIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SIwoGdG9waWNzGAIgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEg0KBWFmdGVyGAMgASgGImMKC0V4cGVjdGF0aW9uEg8KBWVtcHR5GAEgASgISAASEQoHbGFzdF9pZBgCIAEoBkgAEhcKDWxhc3Rfc2VxdWVuY2UYAyABKARIABIOCgZleGlzdHMYBCABKAhCBwoFdG9waWMiQAoIUHJvZHVjZXISCgoCaWQYASABKAkSEAoIc2VxdWVuY2UYAiABKAQSFgoOZm9yZ2V0X2VhcmxpZXIYAyABKAgiNQoOQXBwZW5kUmVzcG9uc2USIwoHcmVjZWlwdBgBIAEoCzISLmdvZXRoZS52MS5SZWNlaXB0IrABCgdSZWNlaXB0Eg0KBXRvcGljGAEgASgJEhAKCGZpcnN0X2lkGAIgASgGEhYKDmZpcnN0X3NlcXVlbmNlGAMgASgEEg0KBWNvdW50GAQgASgNEikKCmR1cmFiaWxpdHkYBSABKA4yFS5nb2V0aGUudjEuRHVyYWJpbGl0eRIQCghyZXBlYXRlZBgGIAEoCBIgCgRhbHNvGAcgAygLMhIuZ29ldGhlLnYxLlJlY2VpcHQiQAoTQXBwZW5kU3RyZWFtUmVxdWVzdBIpCgdhcHBlbmRzGAEgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QiQAoUQXBwZW5kU3RyZWFtUmVzcG9uc2USKAoHcmVzdWx0cxgBIAMoCzIXLmdvZXRoZS52MS5BcHBlbmRSZXN1bHQiYgoMQXBwZW5kUmVzdWx0EiUKB3JlY2VpcHQYASABKAsyEi5nb2V0aGUudjEuUmVjZWlwdEgAEiEKBWVycm9yGAIgASgLMhAuZ29ldGhlLnYxLkVycm9ySABCCAoGcmVzdWx0Ij0KEEFwcGVuZEFsbFJlcXVlc3QSKQoHZW50cmllcxgBIAMoCzIYLmdvZXRoZS52MS5BcHBlbmRSZXF1ZXN0IjkKEUFwcGVuZEFsbFJlc3BvbnNlEiQKCHJlY2VpcHRzGAEgAygLMhIuZ29ldGhlLnYxLlJlY2VpcHQqaAoKRHVyYWJpbGl0eRIaChZEVVJBQklMSVRZX1VOU1BFQ0lGSUVEEAASFQoRRFVSQUJJTElUWV9NRU1PUlkQARIRCg1EVVJBQklMSVRZX09TEAISFAoQRFVSQUJJTElUWV9GU1lOQxADQhRaEmdvZXRoZS92MTtnb2V0aGV2MWIGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEiqQQKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAgSKgoIc2NoZWR1bGUYCiADKAsyGC5nb2V0aGUudjEuU2NoZWR1bGVFbnRyeRIuCgp1bnNjaGVkdWxlGAsgAygLMhouZ29ldGhlLnYxLlVuc2NoZWR1bGVFbnRyeRIxChRldmVudHNfd2l0aF9zY2hlZHVsZRgMIAMoCzITLmdvZXRoZS52MS5OZXdFdmVudBIrCgtpZGVtcG90ZW5jeRgNIAEoCzIWLmdvZXRoZS52MS5JZGVtcG90ZW5jeRIUCgd0aW1lX21zGA4gASgSSAGIAQESHQoVdG9waWNfd2l0aF9vd25fZmllbGRzGA8gASgJQgcKBV90aW1lQgoKCF90aW1lX21zIj4KC0lkZW1wb3RlbmN5Eg0KBXRvcGljGAEgASgJEgsKA2tleRgCIAEoCRITCgtmaW5nZXJwcmludBgDIAEoCSLVAQoNU2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkSIgoFZXZlbnQYAyABKAsyEy5nb2V0aGUudjEuTmV3RXZlbnQSDwoFYXRfbXMYBCABKARIABISCghkZWxheV9tcxgFIAEoBEgAEiwKBnVubGVzcxgGIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIpCgpyZWN1cnJlbmNlGAcgASgLMhUuZ29ldGhlLnYxLlJlY3VycmVuY2VCBgoEdGltZSI/CgpSZWN1cnJlbmNlEgwKBGNyb24YASABKAkSEQoJdGltZV96b25lGAIgASgJEhAKCGV2ZXJ5X21zGAMgASgEIi0KD1Vuc2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkirwEKCE5ld0V2ZW50Eg8KB3BheWxvYWQYASABKAwSDAoEdHlwZRgCIAEoCRIMCgR0YWdzGAMgAygJEhAKCG1ldGFkYXRhGAQgASgJEhQKB3RpbWVfbXMYBSABKBJIAIgBARIQCgNrZXkYBiABKAlIAYgBARIYCgtmaW5nZXJwcmludBgHIAEoCUgCiAEBQgoKCF90aW1lX21zQgYKBF9rZXlCDgoMX2ZpbmdlcnByaW50ImwKEUNvbmZsaWN0aW5nRXZlbnRzEiMKBW1hdGNoGAEgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIjCgZ0b3BpY3MYAiABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISDQoFYWZ0ZXIYAyABKAYiYwoLRXhwZWN0YXRpb24SDwoFZW1wdHkYASABKAhIABIRCgdsYXN0X2lkGAIgASgGSAASFwoNbGFzdF9zZXF1ZW5jZRgDIAEoBEgAEg4KBmV4aXN0cxgEIAEoCEIHCgV0b3BpYyJACghQcm9kdWNlchIKCgJpZBgBIAEoCRIQCghzZXF1ZW5jZRgCIAEoBBIWCg5mb3JnZXRfZWFybGllchgDIAEoCCI1Cg5BcHBlbmRSZXNwb25zZRIjCgdyZWNlaXB0GAEgASgLMhIuZ29ldGhlLnYxLlJlY2VpcHQisAEKB1JlY2VpcHQSDQoFdG9waWMYASABKAkSEAoIZmlyc3RfaWQYAiABKAYSFgoOZmlyc3Rfc2VxdWVuY2UYAyABKAQSDQoFY291bnQYBCABKA0SKQoKZHVyYWJpbGl0eRgFIAEoDjIVLmdvZXRoZS52MS5EdXJhYmlsaXR5EhAKCHJlcGVhdGVkGAYgASgIEiAKBGFsc28YByADKAsyEi5nb2V0aGUudjEuUmVjZWlwdCJAChNBcHBlbmRTdHJlYW1SZXF1ZXN0EikKB2FwcGVuZHMYASADKAsyGC5nb2V0aGUudjEuQXBwZW5kUmVxdWVzdCJAChRBcHBlbmRTdHJlYW1SZXNwb25zZRIoCgdyZXN1bHRzGAEgAygLMhcuZ29ldGhlLnYxLkFwcGVuZFJlc3VsdCJiCgxBcHBlbmRSZXN1bHQSJQoHcmVjZWlwdBgBIAEoCzISLmdvZXRoZS52MS5SZWNlaXB0SAASIQoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3JIAEIICgZyZXN1bHQiPQoQQXBwZW5kQWxsUmVxdWVzdBIpCgdlbnRyaWVzGAEgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QiOQoRQXBwZW5kQWxsUmVzcG9uc2USJAoIcmVjZWlwdHMYASADKAsyEi5nb2V0aGUudjEuUmVjZWlwdCpoCgpEdXJhYmlsaXR5EhoKFkRVUkFCSUxJVFlfVU5TUEVDSUZJRUQQABIVChFEVVJBQklMSVRZX01FTU9SWRABEhEKDURVUkFCSUxJVFlfT1MQAhIUChBEVVJBQklMSVRZX0ZTWU5DEANCFFoSZ29ldGhlL3YxO2dvZXRoZXYxYgZwcm90bzM", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.AppendRequest
@@ -50,7 +50,7 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
   producer?: Producer | undefined;
 
   /**
-   * When the events happened, in UNIX nanoseconds. Default: the time of their receipt.
+   * When the events happened that have no time of their own, in UNIX nanoseconds. Default: the time of their receipt.
    *
    * @generated from field: optional fixed64 time = 5;
    */
@@ -65,7 +65,7 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
   also: AppendRequest[];
 
   /**
-   * All events of the append, instead of `payloads`, if one of them has a type, tags or metadata, or
+   * All events of the append, instead of `payloads`, if one of them has more than a payload, or
    * if the append has `unless`. A server that does not know this field finds no payloads and refuses
    * the append.
    *
@@ -124,6 +124,14 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
    * @generated from field: optional sint64 time_ms = 14;
    */
   timeMs?: bigint | undefined;
+
+  /**
+   * The topic, if an event has its own `time_ms` or `key`. Leave `topic` and `idempotency.topic` empty. A server
+   * that does not know these fields of an event then finds no topic, and refuses the append.
+   *
+   * @generated from field: string topic_with_own_fields = 15;
+   */
+  topicWithOwnFields: string;
 };
 
 /**
@@ -326,6 +334,30 @@ export type NewEvent = Message<"goethe.v1.NewEvent"> & {
    * @generated from field: string metadata = 4;
    */
   metadata: string;
+
+  /**
+   * When it happened, in UNIX milliseconds, from the year 1 on. Default: the time of the append.
+   * Needs `topic_with_own_fields`. A scheduled event cannot have it.
+   *
+   * @generated from field: optional sint64 time_ms = 5;
+   */
+  timeMs?: bigint | undefined;
+
+  /**
+   * The log skips the event if its topic has one with this key. 1 to 255 bytes without control characters.
+   * Either all events of a call have a key, or none has. Such a call has no `producer` and no `idempotency`.
+   * Needs `topic_with_own_fields`. A scheduled event cannot have it.
+   *
+   * @generated from field: optional string key = 6;
+   */
+  key?: string | undefined;
+
+  /**
+   * Stands for the payload, type and tags when the server compares two events with the same key.
+   *
+   * @generated from field: optional string fingerprint = 7;
+   */
+  fingerprint?: string | undefined;
 };
 
 /**
@@ -476,7 +508,8 @@ export const AppendResponseSchema: GenMessage<AppendResponse> = /*@__PURE__*/
 
 /**
  * The acknowledgement of an append. Event i of it has the id `first_id + i` and the sequence
- * `first_sequence + i`.
+ * `first_sequence + i`. Events that the log has skipped for their keys do not count. If it has skipped all events
+ * of a topic, `count` is 0, and `first_id` and `first_sequence` are those of the topic's last event.
  *
  * @generated from message goethe.v1.Receipt
  */
@@ -511,7 +544,7 @@ export type Receipt = Message<"goethe.v1.Receipt"> & {
   durability: Durability;
 
   /**
-   * True if the producer repeated an earlier append: this is the receipt of the first time.
+   * True if the call repeats an earlier one. With a producer or `idempotency`, this is the receipt of the first time.
    *
    * @generated from field: bool repeated = 6;
    */
