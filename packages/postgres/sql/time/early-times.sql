@@ -40,7 +40,7 @@ begin
   perform
   from unnest(lists) own,
     lateral (
-      select from goethe.time_entries where list = own and at < 0 order by at desc limit 1) last
+      select from goethe.listed(own, -9223372036854775807, 0, 0, 0, true) limit 1) last
   limit 1;
   return found;
 end $$;

@@ -100,9 +100,8 @@ begin
     unnest(choice.keys) key,
     lateral (
       select min(id * direction) as id
-      from goethe.time_entries
-      where list = goethe.list_of(choice.path, key) and id + 0 > after and id + 0 <= through
-        and (at, id) >= (low_at, low_id) and (at, id) < (high_at, high_id)) own;
+      from goethe.listed(goethe.list_of(choice.path, key), low_at, low_id, high_at, high_id, false)
+      where id > after and id <= through) own;
   return to_jsonb((direction * least(ordered * direction, listed))::text);
 end $$;
 
@@ -162,19 +161,11 @@ begin
       lateral (
         select goethe.time_place(at, id) as place, row_number() over () as n
         from (
-          (select at, id
-            from goethe.time_entries
-            where not backwards and list = goethe.list_of(choice.path, key) and id + 0 <= mark
-              and (at, id) >= (low_at, low_id) and (at, id) < (high_at, high_id)
-            order by at, id
-            limit share)
-          union all
-          (select at, id
-            from goethe.time_entries
-            where backwards and list = goethe.list_of(choice.path, key) and id + 0 <= mark
-              and (at, id) >= (low_at, low_id) and (at, id) < (high_at, high_id)
-            order by at desc, id desc
-            limit share)) first_entries) numbered;
+          select at, id
+          from goethe.listed(
+            goethe.list_of(choice.path, key), low_at, low_id, high_at, high_id, backwards)
+          where id <= mark
+          limit share) first_entries) numbered;
     continue when own.reach * direction <= reach * direction;
     places := own.places;
     reach := own.reach;

@@ -18,8 +18,8 @@ begin
       order by topic, id)
     union all
     select 1, (select octet_length(payload) from goethe.stored_events e where e.id = own.id)
-    from goethe.time_entries own
-    where list = goethe.list_of('topic', of_topic) and at >= low and at < high) sides (sign, size);
+    from goethe.listed(goethe.list_of('topic', of_topic), low, 0, high, 0, false) own)
+    sides (sign, size);
 end $$;
 
 create function goethe.wrong_totals(topic text, minute int)
@@ -43,11 +43,18 @@ begin
           from goethe.lists_of(e.topic, e.type, e.tags)
           where goethe.list_of(path, key) = own.list) as is_right
       from (
-          select *
-          from goethe.time_entries
-          where (list, at, id) > (after->>0, (after->>1)::bigint, (after->>2)::bigint)
-          order by list, at, id
-          limit (request->>'limit')::int) own
+          select list, unnest(earlier_ats || at) as at, unnest(earlier_ids || id) as id
+          from (
+            select *,
+              coalesce(sum(cardinality(earlier_ids || id)) over (
+                rows between unbounded preceding and 1 preceding), 0) as entries_before
+            from (
+              select *
+              from goethe.time_entries
+              where (list, at, id) > (after->>0, (after->>1)::bigint, (after->>2)::bigint)
+              order by list, at, id
+              limit (request->>'limit')::int) first_rows) summed
+          where entries_before < (request->>'limit')::int) own
         left join lateral (
           select * from goethe.stored_events where id = own.id offset 0) e on true),
     without_totals as materialized (
@@ -102,11 +109,9 @@ begin
     select
     from goethe.lists_of(topic, type, tags)
     where (
-      select true
-      from goethe.time_entries
-      where list = goethe.list_of(path, key)
-        and at = goethe.time_of(event_id, tags)
-        and id = event_id) is null);
+      select event_id = any (ids)
+      from goethe.page_for(goethe.list_of(path, key), goethe.time_of(event_id, tags), event_id))
+      is not true);
 end $$;
 
 -- The table that lacks the rows of the log's last events that are out of order, as after a partial

@@ -1,11 +1,12 @@
 -- Lists the events that are out of order by their times. The log, and each topic, type and tag, has
--- a list in `time_entries`. A log whose events are all in order has no row there.
+-- a list in `time_entries`. A log whose events are all in order has no row there. A row can
+-- have many entries; see time-pages.sql.
 --
 -- The other indexes have these events by their ids, and a read by time must pass them there. So the
 -- entries also tell the runs of each list: the ranges of ids in which all its events are out of
 -- order. Events that a list lacks do not split its runs. The last entry that a call adds to a run
 -- has the `ordered_id` after which that run begins. Such an entry stays true whatever is removed
--- later, and without it a read is only slower. So an append updates no entry.
+-- later, and without it a read is only slower. So an append updates no such entry.
 
 -- `path` and `key` are those of paths.sql.
 create function goethe.list_of(path text, key text)
@@ -58,35 +59,68 @@ $$;
 create function goethe.list_times(after bigint, through bigint)
 returns void language plpgsql with fixed plans as $$
 declare
+  -- The entries of so many events are in memory together.
+  events_max constant int := 10000;
+  step record;
+begin
+  while after < through loop
+    select max(id) as id, bool_or(goethe.is_out_of_order(tags)) as has_times into step
+    from (
+      select id, tags
+      from goethe.stored_events
+      where id > after and id <= through
+      order by id
+      limit events_max) e;
+    if step.has_times then perform goethe.list_some_times(after, step.id); end if;
+    after := coalesce(step.id, through);
+  end loop;
+end $$;
+
+-- Does that in one step, for a range with an event that is out of order.
+create function goethe.list_some_times(after bigint, through bigint)
+returns void language plpgsql as $$
+declare
   -- So many entries apart, a run repeats its `ordered_id`, because a trim may take its last entry.
   repeat_after constant int := 64;
+  added goethe.time_entries[];
 begin
-  insert into goethe.time_entries (list, at, id, ordered_id)
-  select list, at, id, case when tells_run then coalesce(ordered_id, (
-    -- The run begins with the call, or it continues the last one of the list.
-    select coalesce(
-      (select case when run.id >= before then run.ordered_id end
-        from goethe.time_entries run
-        where run.list = listed.list and run.ordered_id is not null
-        order by run.ordered_id desc, run.id desc
-        limit 1),
-      before)
-    from goethe.entries(path, key, 0, after, 1, true) before), 0) end
-  from (
-    select *,
-      max(id) filter (where at is null) over in_list as ordered_id,
-      lead(at) over in_list is null or row_number() over in_list % repeat_after = 0 as tells_run
+  with entries as (
+    select path, list, at, id, case when tells_run then coalesce(ordered_id, (
+      -- The run begins with the call, or it continues the last one of the list.
+      select coalesce(
+        (select case when run.id >= before then run.ordered_id end
+          from goethe.time_entries run
+          where run.list = listed.list and run.ordered_id is not null
+          order by run.ordered_id desc, run.id desc
+          limit 1),
+        before)
+      from goethe.entries(path, key, 0, after, 1, true) before), 0) end as ordered_id
     from (
-      select id, at, path, key, goethe.list_of(path, key) collate "C" as list
+      select *,
+        max(id) filter (where at is null) over in_list as ordered_id,
+        lead(at) over in_list is null or row_number() over in_list % repeat_after = 0 as tells_run
       from (
-          select id, topic, type, tags,
-            case when goethe.is_out_of_order(tags) then goethe.time_of(id, tags) end as at
-          from goethe.stored_events
-          where id > after and id <= through
-          offset 0) e,
-        goethe.lists_of(topic, type, tags)) labels
-    window in_list as (partition by list order by id rows unbounded preceding)) listed
-  where at is not null;
+        select id, at, path, key, goethe.list_of(path, key) collate "C" as list
+        from (
+            select id, topic, type, tags,
+              case when goethe.is_out_of_order(tags) then goethe.time_of(id, tags) end as at
+            from goethe.stored_events
+            where id > after and id <= through
+            offset 0) e,
+          goethe.lists_of(topic, type, tags)) labels
+      window in_list as (partition by list order by id rows unbounded preceding)) listed
+    where at is not null),
+  of_log as (
+    insert into goethe.time_entries (list, at, id, ordered_id)
+    select list, at, id, ordered_id
+    from entries
+    where path = 'log')
+  select array_agg(
+    (list, at, id, ordered_id, null, null)::goethe.time_entries order by list, at, id)
+  into added
+  from entries
+  where path <> 'log';
+  perform goethe.add_entries(added);
   perform goethe.count_times(1, array(
     select id
     from goethe.stored_events
@@ -107,36 +141,18 @@ declare
     order by topic, id);
 begin
   perform goethe.count_times(-1, ids);
-  delete from goethe.time_entries
-  where ctid = any (array(
-    select (
-      select ctid
-      from goethe.time_entries own
-      where own.list = goethe.list_of(path, key)
-        and own.at = goethe.time_of(e.id, e.tags)
-        and own.id = e.id)
-    from goethe.stored_events e, goethe.lists_of(e.topic, e.type, e.tags)
-    where e.id = any (ids)));
+  perform goethe.remove_entries(ids, null);
 end $$;
 
 -- Derives all entries and totals again. An operator calls this if `verify` finds them damaged, or
 -- if a restore has left them out. It reads all events, and appends wait meanwhile.
 create function goethe.rebuild_times()
 returns void language plpgsql with fixed plans as $$
-declare
-  after bigint := 0;
-  step record;
 begin
   perform goethe.check_isolation();
   -- `lock_log` would refuse a log whose tables lack rows.
   perform pg_advisory_xact_lock('goethe.log'::regclass::oid::int, 0);
   delete from goethe.time_entries where true;
   delete from goethe.time_totals where true;
-  loop
-    select max(id) as id, bool_or(goethe.is_out_of_order(tags)) as has_times into step
-    from (select id, tags from goethe.stored_events where id > after order by id limit 10000) e;
-    exit when step.id is null;
-    if step.has_times then perform goethe.list_times(after, step.id); end if;
-    after := step.id;
-  end loop;
+  perform goethe.list_times(0, goethe.last_id());
 end $$;

@@ -71,7 +71,8 @@ describe.skipIf(!hasPostgres)('the times of appends', () => {
       await way(log)
       expect(await problemsOf(log)).toEqual([])
       const tables = ['stored_events', 'tags', 'time_totals'].map((name) => `select * from ${name}`)
-      results.push(await rowsOf(log, ...tables, 'select list, at, id from time_entries'))
+      const listed = 'select list, unnest(earlier_ats || at), unnest(earlier_ids || id)'
+      results.push(await rowsOf(log, ...tables, `${listed} from time_entries`))
     }
     expect(results[0]![3]).toHaveLength(44)
     for (const result of results) expect(result).toEqual(results[0])
