@@ -56,6 +56,9 @@ export const orderedStepMax = 4096
 /** The most entries of one step. The more events a step fetches, the more of them share a block. */
 export const listedStepMax = 32_768
 
+/** The same for events that have arrived about in the order of their times. They share blocks anyway, and die young. */
+export const sortedStepMax = 1024
+
 /** A step of a read by time ends once its events have about so many bytes. */
 export const timeStepBytesMax = 4 * 1024 * 1024
 

@@ -19,7 +19,7 @@ class KeyedAttributes extends EventAttributes {
   readonly #storedTags: readonly string[]
 
   constructor(type: string | undefined, stored: readonly string[], json: string | undefined) {
-    super(type, stored.slice(0, stored.findIndex(isHiddenTag)), json)
+    super(type, ownTagsOf(stored), json)
     this.#storedTags = stored
   }
 
@@ -35,8 +35,22 @@ class TimedAttributes extends KeyedAttributes {
 
   constructor(type: string | undefined, stored: readonly string[], json: string | undefined) {
     super(type, stored, json)
-    this.timeMs = Number(stored[stored.length - 1]!.slice(1))
+    this.timeMs = msOfTag(stored[stored.length - 1]!)
   }
+}
+
+function ownTagsOf(stored: readonly string[]): string[] {
+  let count = 0
+  while (!isHiddenTag(stored[count]!)) count++
+  return stored.slice(0, count)
+}
+
+/** `Number` takes several times as long. */
+function msOfTag(tag: string): number {
+  const isNegative = tag[1] === '-'
+  let ms = 0
+  for (let at = isNegative ? 2 : 1; at < tag.length; at++) ms = 10 * ms + tag.charCodeAt(at) - 0x30
+  return isNegative ? -ms : ms
 }
 
 /** Creates attributes from the tags as a block has them. */

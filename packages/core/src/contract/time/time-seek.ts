@@ -25,7 +25,7 @@ export function seekInOneStep(
   query: EventQuery | undefined,
 ): ReturnType<TimeLists['seekNow']> {
   if (query === undefined || nearest === 'closest' || consistency !== 'local') return undefined
-  if (selector.type !== 'topic' || lists.orderOf(selector) !== 'disordered') return undefined
+  if (selector.type !== 'topic' || lists.orderOf(selector) === 'ordered') return undefined
   const match = checkQuery(query)
   return (
     match && lists.seekNow({ topic: selector.topic, match, time, reverse: nearest === 'previous' })

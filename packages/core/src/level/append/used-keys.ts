@@ -11,7 +11,7 @@ import type {
 } from '../../contract/append/append-part.js'
 import { contentOfTags } from '../../contract/append/part-keys.js'
 import { type CheckedQuery, queryOf } from '../../contract/arguments/event-query.js'
-import { PooledEncoder } from '../../contract/text/utf8.js'
+import { bytesOfText } from '../../contract/text/utf8.js'
 import { firstKeptId } from '../state/first-kept-id.js'
 import type { TopicState } from '../state/topic-state.js'
 import { type EventIndex, firstEventNow, surelyLacks } from '../store/event-index.js'
@@ -33,8 +33,6 @@ interface UsedKeysContext {
   stateOf(topic: string): TopicState | undefined
   find(events: CheckedConflict): Promise<LogEvent | undefined>
 }
-
-const texts = new PooledEncoder()
 
 export class UsedKeys {
   readonly #context: UsedKeysContext
@@ -99,7 +97,7 @@ export class UsedKeys {
 }
 
 function queryOfTag(tag: string): CheckedQuery {
-  return queryOf([{ types: undefined, tags: [{ text: tag, bytes: texts.encode(tag) }] }])
+  return queryOf([{ types: undefined, tags: [{ text: tag, bytes: bytesOfText(tag) }] }])
 }
 
 /** The last event of an append has its key. */

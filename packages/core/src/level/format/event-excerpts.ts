@@ -64,6 +64,10 @@ export class EventWalk {
     if (this.end === at) return
     for (at = this.#at; at < this.end;) {
       const tag = bytes[at]
+      if (tag === tagsTag && bytes[at + 1]! < 0x80) {
+        at = this.#addShortTags(at)
+        continue
+      }
       const next = this.#behind(at)
       if (tag === typesTag || tag === tagsTag) this.#addLabel(at, tag === typesTag)
       else if (tag === typeOfTag) this.#typeOfAt = this.#at
@@ -82,6 +86,7 @@ export class EventWalk {
 
   /** Goes on to the event with this index. */
   seek(index: number): void {
+    if (index > this.#index + 1) this.#skip(index - this.#index - 1)
     for (; this.#index < index; this.#index++) {
       this.#payload = this.end
       if (this.#bytes[this.end] !== payloadTag) throw nonsense()
@@ -142,12 +147,51 @@ export class EventWalk {
     return this.#copy(this.#payload, target, payloadAt)
   }
 
-  #addLabel(at: number, isType: boolean): void {
-    if (this.#labelCount === this.#labels.length) {
-      const larger = new Int32Array(2 * this.#labelCount)
-      larger.set(this.#labels)
-      this.#labels = larger
+  /** Passes events without a look at their labels. */
+  #skip(count: number): void {
+    const bytes = this.#bytes
+    let { end } = this
+    let typeOfAt = this.#typeOfAt
+    let tagsOfAt = this.#tagsOfAt
+    for (let left = count; left > 0; left--) {
+      if (bytes[end] !== payloadTag) throw nonsense()
+      end = bytes[end + 1]! < 0x80 ? end + 2 + bytes[end + 1]! : this.#behind(end)
+      if (this.#metadataAt > 0) this.#metadataAt = this.#behind(this.#metadataAt)
+      if (typeOfAt > 0) while (bytes[typeOfAt++]! >= 0x80);
+      if (tagsOfAt === 0) continue
+      // The number of tags takes one byte, and only the last byte of each other number is below 0x80.
+      for (let tags = bytes[tagsOfAt++]!; tags > 0; tagsOfAt++) tags -= 1 - (bytes[tagsOfAt]! >> 7)
     }
+    this.end = end
+    this.#typeOfAt = typeOfAt
+    this.#tagsOfAt = tagsOfAt
+    this.#index += count
+  }
+
+  /** Adds the tags in a row whose lengths take one byte, which are most of a block's fields. Returns their end. */
+  #addShortTags(from: number): number {
+    const bytes = this.#bytes
+    const { end } = this
+    if (this.#labelCount === this.#labels.length) this.#growLabels()
+    const labels = this.#labels
+    let at = from
+    let count = this.#labelCount
+    for (; at < end && count < labels.length; at += 2 + bytes[at + 1]!) {
+      if (bytes[at] !== tagsTag || bytes[at + 1]! >= 0x80) break
+      labels[count++] = at
+    }
+    this.#labelCount = count
+    return at
+  }
+
+  #growLabels(): void {
+    const larger = new Int32Array(2 * this.#labelCount)
+    larger.set(this.#labels)
+    this.#labels = larger
+  }
+
+  #addLabel(at: number, isType: boolean): void {
+    if (this.#labelCount === this.#labels.length) this.#growLabels()
     this.#labels[this.#labelCount++] = at
     if (isType) this.#types++
   }
@@ -199,6 +243,10 @@ export class EventWalk {
 
   #number(from: number): number {
     const bytes = this.#bytes
+    if (bytes[from]! < 0x80) {
+      this.#at = from + 1
+      return bytes[from]!
+    }
     let number = 0
     for (let at = from, shift = 0; at < bytes.length && shift < 35; shift += 7) {
       const part = bytes[at++]!

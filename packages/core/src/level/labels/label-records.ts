@@ -10,6 +10,7 @@
  * big-endian; `level` has 1 byte, `part` has 4.
  */
 import { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { packRows, unpackRows } from '../format/packed-rows.js'
 import type { Keyspace } from '../store/keyspace.js'
 import { putUint64BigEndian, uint64BigEndian } from '../../contract/format/fixed-integers.js'
 
@@ -118,7 +119,16 @@ export interface Postings {
 /** No id reaches this: it is the time in the year 2262. */
 export const rangeMark = 2n ** 63n
 
-export function encodePart({ hashes, ids }: Postings): Uint8Array {
+/** An id has two words, and neighbours mostly have the same or a close one. */
+const idStep = [0, 0]
+
+/** A part has at least one label. So a compact one begins with a 0. */
+export function encodePart({ hashes, ids }: Postings, isCompact = false): Uint8Array {
+  if (isCompact) {
+    const packed = packRows(new Uint32Array(ids.buffer, ids.byteOffset, 2 * ids.length), idStep)
+    const writer = new RecordWriter(32 + hashes.byteLength + packed.length)
+    return writer.number(0).words(hashes).bytes(packed).seal()
+  }
   return new RecordWriter(16 + 12 * hashes.length).words(hashes).raw(bytesOf(ids)).seal()
 }
 
@@ -126,6 +136,13 @@ export function encodePart({ hashes, ids }: Postings): Uint8Array {
 export function decodePart(bytes: Uint8Array): Postings {
   const reader = new RecordReader(bytes)
   const count = reader.number()
+  if (count === 0 && !reader.ended) {
+    const hashes = reader.words()
+    return {
+      hashes,
+      ids: new BigUint64Array(unpackRows(reader.bytes(), hashes.length, idStep).buffer),
+    }
+  }
   const [hashes, ids] = [reader.raw(4 * count), reader.raw(8 * count)]
   // A copy, because the bytes may be borrowed, and arrays of numbers cannot begin at any offset.
   const copy = new Uint8Array(12 * count)

@@ -1,4 +1,4 @@
-/** Reads the events that some entries name. It reads each block once, and copies the events, so they keep no block in memory. */
+/** Reads the events that some entries name. It reads each block once, and copies the events that are a small part of theirs, so they do not keep it in memory. */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import { type GoetheError, damagedRangeOf } from '../../contract/errors.js'
 import type { BlockRange } from '../../contract/format/block-range.js'
@@ -12,6 +12,9 @@ type Fetched = LogEvent | GoetheError | undefined
 /** Resolves with a range that begins with a topic's first event from an id on. */
 export type BlockReader = (topic: string, id: bigint) => Promise<BlockRange | undefined>
 
+/** Events keep at most so many times the bytes of their payloads in memory. */
+const heldShareMax = 4
+
 /** An event, and the index of its entry. */
 interface Wanted {
   readonly id: bigint
@@ -24,9 +27,11 @@ export async function fetchListed(
   entries: readonly TimeEntry[],
 ): Promise<Fetched[]> {
   const ofTopics = new Map<string, Wanted[]>()
-  for (const [at, { topic, place }] of entries.entries()) {
-    if (!ofTopics.has(topic)) ofTopics.set(topic, [])
-    ofTopics.get(topic)!.push({ id: idOfPlace(place), at })
+  for (let at = 0; at < entries.length; at++) {
+    const { topic, place } = entries[at]!
+    let wanted = ofTopics.get(topic)
+    if (wanted === undefined) ofTopics.set(topic, (wanted = []))
+    wanted.push({ id: idOfPlace(place), at })
   }
   const fetched = new Array<Fetched>(entries.length).fill(undefined)
   for (const [topic, wanted] of ofTopics) {
@@ -60,8 +65,11 @@ function takeEvents(
     indexes.push(index)
     places.push(at)
   }
-  for (const [number, event] of ownEvents(block.pick(indexes)).entries())
-    fetched[places[number]!] = event
+  const picked = block.pick(indexes)
+  const bytes = picked.reduce((sum, { payload }) => sum + payload.length, 0)
+  const events =
+    block.isShared || heldShareMax * bytes < block.bytes.length ? ownEvents(picked) : picked
+  for (let number = 0; number < events.length; number++) fetched[places[number]!] = events[number]
   return next
 }
 

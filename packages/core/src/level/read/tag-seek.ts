@@ -44,6 +44,7 @@ export function seekTagNow(
   const tag = match.items.length === 1 ? match.items[0]!.tags[0] : undefined
   const state = index && tag && !store.isDeleting ? states.loadNow(topic) : undefined
   if (index === undefined || tag === undefined || state === undefined) return undefined
+  if (times.topics.hasNow(topic) !== true) return undefined
   times.assertIntact()
   const place = placeOfTime(reverse ? time + 1n : time)
   const bound = { ms: msOfPlace(place), id: idOfPlace(place) }
@@ -54,13 +55,11 @@ export function seekTagNow(
   let [low, high] = [keptIdOf(state.record), state.lastId]
   if (listed !== null && (listed.topic !== topic || listed.id < low || listed.id > high))
     return undefined
-  const listedNs = listed && BigInt(listed.ms) * nanosecondsPerMs
-  if (reverse) [low, high] = [higher(low, listedNs ?? low), lower(high, firstIdAt(place) - 1n)]
-  else
-    [low, high] = [
-      higher(low, firstIdAt(place)),
-      listedNs === null ? high : lower(high, listedNs + nanosecondsPerMs),
-    ]
+  if (reverse) high = lower(high, firstIdAt(place) - 1n)
+  else low = higher(low, firstIdAt(place))
+  // No event beyond the entry's millisecond can win.
+  if (listed && reverse) low = higher(low, BigInt(listed.ms) * nanosecondsPerMs)
+  else if (listed) high = lower(high, BigInt(listed.ms + 1) * nanosecondsPerMs)
   const ordered = low > high ? null : nearestInOrder(index, { topic, match, reverse }, low, high)
   if (ordered === undefined) return undefined
 
@@ -68,9 +67,8 @@ export function seekTagNow(
   if (best === null) return []
   const event = firstEventNow(index, topic, match, best.id, best.id)
   if (event?.id !== best.id || !isMatch(match, event.attributes)) return undefined
-  return carriedMs(event.attributes) === (best === listed ? best.ms : undefined)
-    ? [event]
-    : undefined
+  const expectedMs = best === listed ? best.ms : undefined
+  return carriedMs(event.attributes) === expectedMs ? [event] : undefined
 }
 
 /** The first entry of a list from a bound on, or the last one before it. Null if there is none, and undefined if a read must wait. */

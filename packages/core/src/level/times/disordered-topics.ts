@@ -28,6 +28,15 @@ export class DisorderedTopics {
     return known.includes(true) || (known.includes(undefined) ? undefined : false)
   }
 
+  /** Like `peek`, but it also reads the store if that needs no wait. */
+  hasNow(topic: string): boolean | undefined {
+    const known = this.#ofTopics.get(topic)
+    if (known !== undefined) return known
+    const values = this.#store.getNow([lastIdKey(this.#store.keyspaces.times, topic)])
+    if (values !== undefined) this.#remember(topic, values[0] !== undefined)
+    return this.#ofTopics.get(topic)
+  }
+
   async find(topics: CheckedTopics, limit: number): Promise<readonly string[]> {
     const found = await (topics.type === 'prefix'
       ? this.#withPrefix(topics.prefix, limit)

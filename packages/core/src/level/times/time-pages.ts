@@ -6,18 +6,20 @@
  * The first five are its key, by which the entries of a section are sorted. The last one has the number of the topic
  * within the page in its upper 9 bits. The directory has the first key of each page, so a search reads one page.
  *
- * A page stores these words as they are, or with the feature `compact` as differences (`packed-entries.ts`).
+ * A page stores these words as they are, or with the feature `compact` as differences (`packed-rows.ts`).
  */
 import { RecordError, RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { packRows, unpackRows } from '../format/packed-rows.js'
 import type { Keyspace } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
 import { timePageEntries } from '../tuning.js'
 import { type DatedEvent, logList } from './listed-event.js'
-import { entryWords, packEntries, unpackEntries } from './packed-entries.js'
 import { type Section, type SectionName, pageKey, sectionOperation } from './time-records.js'
 
-export { entryWords }
 export const keyWords = 5
+export const entryWords = 6
+/** The next entry often has the next id. */
+const entryStep = [0, 0, 0, 0, 1, 0]
 const sizeBits = 23
 /** A larger payload counts as this size. */
 const sizeMax = 2 ** sizeBits - 1
@@ -90,7 +92,7 @@ export class Page {
     this.#topics = reader.text().split(':')
     const plain = reader.words()
     const count = plain.length === 0 ? reader.number() : 0
-    this.words = count === 0 ? plain : unpackEntries(reader.bytes(), count)
+    this.words = count === 0 ? plain : unpackRows(reader.bytes(), count, entryStep)
     if (compareKeys(this.words, 0, directory.keys, (number - 1) * keyWords) !== 0)
       throw new RecordError('it does not begin as its directory says')
   }
@@ -234,7 +236,7 @@ export class SectionWriter {
       else if (compareIds(words, at, lowest) < 0) lowest = at
     }
     this.#idBounds.id(idAt(words, lowest)).id(idAt(words, highest))
-    const packed = this.#isCompact ? packEntries(words) : undefined
+    const packed = this.#isCompact ? packRows(words, entryStep) : undefined
     const writer = new RecordWriter((packed ?? words).byteLength + topics.length + 32).text(topics)
     if (packed === undefined) writer.words(words)
     else

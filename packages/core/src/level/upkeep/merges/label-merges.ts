@@ -31,12 +31,14 @@ import type { RecentLabels } from '../../labels/recent-labels.js'
 import { blocksOfCommit } from '../../store/commit-blocks.js'
 import { trailingId, within } from '../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../store/store.js'
+import type { StoreFormat } from '../../store/store-format.js'
 import type { StoreEntry } from '../../store/store-scan.js'
 import { decoded } from '../../store/stored-entry.js'
 import { BackgroundJob, type JobContext } from '../background-job.js'
 
 interface LabelMergesContext extends JobContext {
   store: Store
+  format: StoreFormat
   index: LabelIndex
   committer: Committer
 }
@@ -106,7 +108,12 @@ export class LabelMerges {
     if (recent === undefined) return
     const [all, blocks] = [recent.all(), recent.blockCount]
     const section = { level: 1, lastId, blocks, partBits: partBitsFor(all.hashes.length) }
-    const operations = partOperations(store, section, 0, distribute(all, 0, section.partBits))
+    const operations = partOperations(
+      this.#context,
+      section,
+      0,
+      distribute(all, 0, section.partBits),
+    )
     operations.push(this.#put(section))
     const gte = commitKey(labels, index.sections.at(-1)?.lastId ?? 0n)
     const scan = store.scan({ gte, lte: commitKey(labels, lastId) }, { keysOnly: true })
@@ -148,7 +155,6 @@ export class LabelMerges {
    * until the last write. Stops at a section with a damaged part, and returns it.
    */
   async #merge(sources: readonly Section[], rebuilt: Rebuilt): Promise<Section | undefined> {
-    const { store } = this.#context
     const blocks = sources.reduce(
       (sum, source) => sum + (rebuilt.get(source)?.blockCount ?? source.blocks),
       0,
@@ -174,7 +180,7 @@ export class LabelMerges {
       if (!all.every((one) => one !== undefined)) return sources[all.indexOf(undefined)]
       const first = group * 2 ** (partBits - shared)
       const parts = distribute(joined(all), shared, partBits - shared)
-      await this.#write(() => partOperations(store, section, first, parts))
+      await this.#write(() => partOperations(this.#context, section, first, parts))
     }
     await this.#write(() => [this.#put(section), ...sources.flatMap((one) => this.#replaced(one))])
     await this.#deleteReplaced()
@@ -255,7 +261,7 @@ async function firstBlockId(store: Store, [key, value]: StoreEntry): Promise<big
 
 /** The entries of consecutive parts; parts without labels have none. */
 function partOperations(
-  store: Store,
+  { store, format }: LabelMergesContext,
   section: Section,
   first: number,
   parts: readonly Postings[],
@@ -264,6 +270,12 @@ function partOperations(
   return parts.flatMap((part, index): StoreOperation[] => {
     if (part.hashes.length === 0) return []
     const key = partKey(labels, section, first + index)
-    return [{ type: 'put', key, value: encodePart(withoutFrequent(part, section.blocks)) }]
+    return [
+      {
+        type: 'put',
+        key,
+        value: encodePart(withoutFrequent(part, section.blocks), format.has('compact')),
+      },
+    ]
   })
 }

@@ -4,10 +4,12 @@ import type { Store } from '../../store/store.js'
 import { readDirectory, readPages } from '../../times/section-reads.js'
 import {
   type Directory,
+  type IdWords,
   type Page,
   type SectionWriter,
   compareKeys,
   entryWords,
+  wordsOfId,
 } from '../../times/time-pages.js'
 import type { Section } from '../../times/time-records.js'
 import { pagesAtATime } from '../../tuning.js'
@@ -29,6 +31,7 @@ export class SectionMerge {
   /** Goes through so many entries. Resolves with false at the end. */
   async step(entries: number): Promise<boolean> {
     const kept = this.#kept
+    let keptOf: { topic: string; id: IdWords } | undefined
     for (let left = entries; left > 0;) {
       for (const cursor of this.#cursors) {
         if (cursor.page !== undefined) continue
@@ -41,8 +44,9 @@ export class SectionMerge {
         const cursor = lowestOf(cursors)
         const { page, at } = cursor
         const topic = page!.topic(at)
-        if (page!.id(at) >= (kept.peek(topic) ?? (await kept.load(topic))))
-          this.#writer.copy(page!, at)
+        if (topic !== keptOf?.topic)
+          keptOf = { topic, id: wordsOfId(kept.peek(topic) ?? (await kept.load(topic))) }
+        if (!page!.isIdBelow(at, keptOf.id)) this.#writer.copy(page!, at)
         isAtEnd = cursor.advance()
       }
     }
