@@ -4,6 +4,7 @@
  */
 import { gzipSync } from 'node:zlib'
 import { connect } from '@goethe/client'
+import type { NewEvent } from '@goethe/core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { RawCaller, message } from './raw-call.js'
 import { type ServerProcess, startServerProcess } from './server-process.js'
@@ -121,6 +122,20 @@ test('the health check refuses millions of unknown fields', async () => {
   expect(await caller.ask('/grpc.health.v1.Health/Check', message(empties(15)))).toMatchObject({
     status: 3,
   })
+})
+
+test.for<[string, number, (at: number) => NewEvent, string?]>([
+  ['the option time', 32_000, () => ({ payload: '' }), '2019-05'],
+  ['their own times and keys', 18_000, (at) => ({ key: `${at}`, time: new Date(at) })],
+  ['times and tags', 12_000, (at) => ({ tags: [...'abcdef'].map((tag) => tag + at) }), '2019-05'],
+])('events with %s count for their memory', async ([topic, count, eventOf, time]) => {
+  const eventsOf = (length: number) => Array.from({ length }, (_, at) => eventOf(at))
+  const path = `/v1/topics/${topic}/events${time === undefined ? '' : `?time=${time}`}`
+  expect(await post(path, json, JSON.stringify(eventsOf(1.2 * count)))).toBe(413)
+  await using client = connect(server.address)
+  const append = (length: number) => client.append(topic, eventsOf(length), { time })
+  await expect(append(1.2 * count)).rejects.toMatchObject({ code: 'GOETHE_EVENT_TOO_LARGE' })
+  expect(await append(count)).toMatchObject({ count })
 })
 
 test('the client refuses an append of too many events, and sends the others', async () => {

@@ -2,11 +2,15 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { BasicLogApi } from '@goethe/core'
+import { silenceWarnings } from '@goethe/core/engine'
 import { checkAppend } from '@goethe/core/internal'
 import { MemoryLevel } from 'memory-level'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { freePorts } from '../../../packages/core/tests-support/free-ports.js'
 import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
+import { hasReleasedEngine } from '../../../packages/postgres/tests-support/released-engine.js'
+import { releasedSchemaSql } from '../../../packages/postgres/tests-support/released-schema.js'
+import { useBareDatabase } from '../../../packages/postgres/tests-support/test-database.js'
 import { appendToSend, eventLogMethods } from '../../../packages/protocol/src/index.js'
 import { grpcCaller } from '../../../packages/server/tests-support/grpc-caller.js'
 import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
@@ -15,6 +19,7 @@ import { type Goethe, loadLastRelease, today } from './versions.js'
 
 const keyed = [{ data: 1, key: 'a' }]
 const timed = [2, 1].map((day) => ({ data: day, time: `2019-05-0${day}` }))
+const quiet = { grpc: { port: 0 }, http: { port: 0 }, log: { level: 'silent' } } as const
 const schedule = [{ key: 'later', event: 'x', delayMs: 60_000 }]
 
 async function expectRefusals(log: BasicLogApi): Promise<void> {
@@ -113,7 +118,6 @@ describe.skipIf(!hasLastRelease())('beside the last release', () => {
 
   test('a retry of CloudEvents finds the attempt that its server has stored', async () => {
     const store = new MemoryLevel()
-    const quiet = { grpc: { port: 0 }, http: { port: 0 }, log: { level: 'silent' } } as const
     for (const { EventLog, serve } of [release, today]) {
       await store.open()
       await using log = await EventLog.open(store)
@@ -127,6 +131,22 @@ describe.skipIf(!hasLastRelease())('beside the last release', () => {
       )
       expect(await post(port, '', 'each', [3, 2, 1])).toMatchObject({ code: 'GOETHE_CONFLICT' })
       expect(await log.describe('cloud')).toMatchObject({ count: 6 })
+    }
+  })
+})
+
+describe.skipIf(!hasReleasedEngine)("on the last release's schema in PostgreSQL", () => {
+  const database = useBareDatabase()
+
+  test('a server still takes CloudEvents', async () => {
+    onTestFinished(silenceWarnings('GOETHE_OLD_SCHEMA'))
+    const schema = database.newSchema()
+    await database.pool.query(releasedSchemaSql(schema))
+    const log = await database.open({ schema, createSchema: false })
+    await using server = await today.serve(log, quiet)
+    for (const repeated of [false, true]) {
+      const receipt = await post(server.addresses.http.port, '', 'k', [3, 2])
+      expect(receipt).toMatchObject({ count: 2, repeated })
     }
   })
 })

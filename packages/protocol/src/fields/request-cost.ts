@@ -12,6 +12,8 @@ export const itemCosts = {
   append: 2048,
   /** In addition, for an event with a given time, because the log lists it by that time. */
   time: 768,
+  /** In addition, for each tag of such an event, because each has a list too. */
+  timedTag: 128,
   /** In addition, for an event with a key. */
   key: 512,
   /** An event with more than a payload, or an item, type or tag of a query. */
@@ -48,7 +50,7 @@ export function tooManyItems(costMax: number): GoetheError {
  * MessageError.
  */
 export function costOfMessage(desc: DescMessage, bytes: Uint8Array, costMax: number): number {
-  return costOfFields(fieldCostsOf(desc), new MessageReader(bytes), costMax, 1)
+  return costOfFields(fieldCostsOf(desc), new MessageReader(bytes), costMax, 1, { ifTimed: 0 })
 }
 
 interface FieldCost {
@@ -60,8 +62,13 @@ interface FieldCost {
   readonly fields: readonly FieldCost[] | undefined
   /** Counts the values in JSON, or in a packed list. */
   readonly count: ((bytes: Uint8Array) => number) | undefined
-  /** In an append: whether the field is one of its events, or the time of all of them. */
-  readonly role: 'event' | 'time' | undefined
+  /** What the field is in an append or in one of its events. */
+  readonly role: 'event' | 'tag' | 'time' | undefined
+}
+
+/** A time may follow the events that it is for, so their further cost waits until their message ends. */
+interface Waiting {
+  ifTimed: number
 }
 
 /** Decoders keep the fields that they do not know. */
@@ -78,10 +85,11 @@ function costOfFields(
   reader: MessageReader,
   costMax: number,
   depth: number,
+  waiting: Waiting,
 ): number {
   if (depth > depthMax) throw new MessageError('A message is nested too deeply')
   let cost = 0
-  let events = 0
+  let ifTimed = 0
   let hasTime = false
   while (cost <= costMax) {
     const tag = reader.tag()
@@ -92,16 +100,19 @@ function costOfFields(
     if ((wireTypes & (1 << (tag & 7))) === 0)
       throw new MessageError('A field has the wrong wire type')
     cost += each
-    if (role === 'event') events++
+    if (role === 'event') ifTimed += itemCosts.time
+    else if (role === 'tag') ifTimed += itemCosts.timedTag
     else if (role === 'time') hasTime = true
     if (fields !== undefined) {
       const outer = reader.enter()
-      cost += costOfFields(fields, reader, costMax - cost, depth + 1)
+      cost += costOfFields(fields, reader, costMax - cost, depth + 1, waiting)
+      if (role === 'event') ifTimed += waiting.ifTimed
       reader.leave(outer)
     } else if (count !== undefined && hasLength) cost += itemCosts.value * count(reader.view())
     else reader.skip(tag)
   }
-  return hasTime ? cost + events * itemCosts.time : cost
+  waiting.ifTimed = hasTime ? 0 : ifTimed
+  return hasTime ? cost + ifTimed : cost
 }
 
 const known = new WeakMap<DescMessage, FieldCost[]>()
@@ -118,19 +129,21 @@ function fieldCostsOf(desc: DescMessage): readonly FieldCost[] {
         wireTypes: wireTypesOf(field),
         fields,
         count: counterOf(field),
-        role: desc.name === 'AppendRequest' ? appendRoles[field.name] : undefined,
+        role: roles[`${desc.name}.${field.name}`],
       }
     }
   }
   return costs
 }
 
-const appendRoles: Readonly<Record<string, FieldCost['role']>> = {
-  payloads: 'event',
-  events: 'event',
-  events_with_schedule: 'event',
-  time: 'time',
-  time_ms: 'time',
+const roles: Readonly<Record<string, FieldCost['role']>> = {
+  'AppendRequest.payloads': 'event',
+  'AppendRequest.events': 'event',
+  'AppendRequest.events_with_schedule': 'event',
+  'AppendRequest.time': 'time',
+  'AppendRequest.time_ms': 'time',
+  'NewEvent.tags': 'tag',
+  'NewEvent.time_ms': 'time',
 }
 
 function costOfField({ name, fieldKind, message, scalar, parent }: DescField): number {

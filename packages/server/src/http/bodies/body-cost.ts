@@ -40,7 +40,8 @@ export function costOfTimesAndKeys(
 ): number {
   let cost = 0
   for (const event of events as readonly NewEvent[]) {
-    if ((event.time ?? time) !== undefined) cost += itemCosts.time
+    if ((event.time ?? time) !== undefined)
+      cost += itemCosts.time + itemCosts.timedTag * (event.tags?.length ?? 0)
     if (event.key !== undefined) cost += itemCosts.key
   }
   return cost
