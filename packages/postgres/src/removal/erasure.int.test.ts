@@ -97,7 +97,8 @@ describe.skipIf(!hasPostgres)('redactions and deletions', () => {
       await spread(log)
       expect((await tablesWith(log.schema)).length).toBeGreaterThanOrEqual(5)
       const { rows } = await database.pool.query(
-        `select substr(tag, 2) as digest from ${log.schema}.tags where tag like E'\\003%'`,
+        `select substr(tag, 2) as digest from ${log.schema}.stored_events, unnest(tags) tag
+          where tag like E'\\003%'`,
       )
       await erase(log)
       expect(await tablesWith(log.schema)).toEqual([])
