@@ -43,6 +43,14 @@ function trimTests({ test }: Suite): void {
     assertEqual([await oldestLeft(may(6)), await oldestLeft(may(7))], [may(1), undefined])
   })
 
+  test('a trim by time tells it even if the log closes', { needs: ['inProcess'] }, async (s) => {
+    await appendDays(s.log, topic, '1', '9', '2')
+    const closed = new Promise((resolve) => s.inProcess.once('trim', () => resolve(s.log.close())))
+    const { count, oldestLeft } = await s.log.trim(topic, { before: may(5) })
+    assertEqual([count, oldestLeft], [1, may(2)])
+    await closed
+  })
+
   test('a trim by time goes back before 1970', async ({ log }) => {
     const [early, mid, late] = ['1601-01-01', '1650-01-01', '1969-12-31'].map(
       (day) => new Date(day),
@@ -112,10 +120,10 @@ function retentionTests({ test }: Suite): void {
         await appendDays(s.log, topic, '1', '2')
         s.clock.advance(hourMs - 1000)
         await s.inProcess.enforceRetention()
-        assertEqual(await namesOf(s.log, { until: may(3) }), ['1', '2'])
+        assertEqual(await namesOf(s.log, { until: may(3), expired: true }), ['1', '2'])
         s.clock.advance(2000)
         await s.inProcess.enforceRetention()
-        assertEqual(await namesOf(s.log, { until: may(3) }), [])
+        assertEqual(await namesOf(s.log, { until: may(3), expired: true }), [])
         assertEqual(await s.log.histogram(topic), [])
         await assertSound(s.log)
       },

@@ -27,6 +27,7 @@ export interface FilterOptions extends ConsistencyOptions, MatchOptions, ZoneOpt
   tail?: number
   follow?: true
   deadLetters?: boolean
+  expired?: true
 }
 
 export function withFilterOptions(command: Command): Command {
@@ -47,6 +48,7 @@ export function withFilterOptions(command: Command): Command {
       parsePeriodBound,
     )
     .option('--until <time>', 'only events whose time is before this one', parsePeriodBound)
+    .option('--expired', "with --since or --until: also stored events beyond the retention's age")
     .option('-n, --limit <number>', 'print at most this many events', parseCount)
     .option('-r, --reverse', 'print the newest events first')
     .addOption(
@@ -65,7 +67,7 @@ export async function readOptionsOf(
   topics: TopicSelector,
   options: FilterOptions,
 ): Promise<ReadOptions> {
-  const { to, since, until, limit, reverse, consistency, deadLetters } = options
+  const { to, since, until, limit, reverse, consistency, deadLetters, expired } = options
   const from = options.tail === undefined ? options.from : await tailOf(log, topics, options)
   return {
     match: matchOf(options),
@@ -77,6 +79,7 @@ export async function readOptionsOf(
     reverse,
     consistency,
     deadLetters,
+    ...(expired && { expired }),
   }
 }
 
@@ -107,7 +110,7 @@ async function tailOf(
   }
   // Outside a period, a time selects events but keeps the order of the log.
   const bounds = isPeriod
-    ? { from: beforeEnd, since, until: endTime }
+    ? { from: beforeEnd, since, until: endTime, expired: options.expired }
     : { from: endsAtTime ? new Date(dateOf(end).getTime() - 1) : beforeEnd }
   const last = { ...bounds, limit: tail, ...backwards }
   let id: bigint | undefined

@@ -49,6 +49,17 @@ describe('redact', () => {
     expect(await json('read', 'orders')).toMatchObject([{ tags: ['order:17'] }])
   })
 
+  test('takes a period in a time zone, and no id', async () => {
+    const rows = ['22', '23'].map((hour) => `{"at":"2019-05-01T${hour}:30Z"}`)
+    await goethe(['append', 'readings', '--lines', '-', '--time-field', 'at'], {
+      input: rows.join('\n'),
+    })
+    const period = ['redact', 'readings', '--reason', 'faulty', '--yes', '--since']
+    expect(await goethe([...period, '1556668800'])).toMatchObject({ code: 2 })
+    expect(await json(...period, '2019-05-02', '--time-zone', '+01:00')).toEqual([{ count: 1 }])
+    expect(await payloads('readings')).toEqual([rows[0], ''])
+  })
+
   test('needs to know which events', async () => {
     await goethe(['append', 'orders', 'Faust', ...placed])
     const { code, stderr } = await goethe(['redact', 'orders', '--reason', 'x', '--yes'])

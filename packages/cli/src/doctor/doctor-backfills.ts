@@ -31,7 +31,9 @@ async function isExpiring(log: EventLogApi, topic: string, now: bigint): Promise
   try {
     const { first, retention } = await log.describe(topic)
     if (first === undefined || retention?.ageMs === undefined) return false
-    return (await findBackfill(agingTopic(log, topic, retention.ageMs), now)) !== undefined
+    return (
+      (await findBackfill(agingTopic(log, topic, retention.ageMs), now, 'sample')) !== undefined
+    )
   } catch (error) {
     const isOfTopic =
       isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND') || isGoetheError(error, 'GOETHE_FORBIDDEN')

@@ -104,6 +104,7 @@ import {
   textOfTime,
   withJson,
   withoutIndex,
+  withPeriodRefusal,
   withTimeSpan,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
@@ -485,14 +486,17 @@ export class WebClient implements BasicLogApi {
     const checking = starCheckOf(this, topics, 'prefixes')?.run()
     if (checking) await checking
     this.#assertOpen()
-    const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
-    const call = this.#post<RedactResult & { warnings?: string[] }>('/redact', {
+    const { query, period, reason, keepTags, dryRun } = checkRedact(topics, options, this.#clock)
+    const request = this.#post<RedactResult & { warnings?: string[] }>('/redact', {
       topics,
-      match: itemsOf(query),
+      match: query && itemsOf(query),
+      since: period?.since?.toISOString(),
+      until: period?.until?.toISOString(),
       reason,
       ...(options.keepTags !== undefined && { keepTags }),
       dryRun,
     })
+    const call = withPeriodRefusal(options, request)
     const { count, warnings = [] } = await (dryRun ? call : erasing(this, topics, call))
     warnOfRedaction(this, options, warnings)
     return { count }

@@ -56,15 +56,22 @@ async function findSum(
 
 /** Assumes that the events of one bucket of the histogram have the same size. */
 async function estimatedEnd(
-  { topic, first, earliestTime, latestTime }: TopicDescription,
+  description: TopicDescription,
   excess: number,
   options: RequestOptions,
 ): Promise<number> {
-  const spanMs = Date.parse(latestTime!) - Date.parse(earliestTime!)
+  const { topic, first, earliestTime, latestTime } = description
+  const spanMs = earliestTime === undefined ? 0 : Date.parse(latestTime!) - Date.parse(earliestTime)
   const interval = barWidth(spanMs, indexInterval.value)
   const path = pathOf(['v1', 'histogram'], { topic, interval })
+  const { buckets } = await call<{ buckets: Bucket[] }>(path, options)
+  // The histogram leaves out the events that have expired but are still stored.
+  const expired = buckets.reduce(
+    (rest, { count, bytes }) => ({ count: rest.count - count, bytes: rest.bytes - bytes }),
+    { count: description.count, bytes: description.bytes },
+  )
   let [end, left] = [first!.sequence, excess]
-  for (const { count, bytes } of (await call<{ buckets: Bucket[] }>(path, options)).buckets) {
+  for (const { count, bytes } of expired.count > 0 ? [expired, ...buckets] : buckets) {
     if (bytes > left) return end + Math.floor((count * left) / bytes)
     end += count
     left -= bytes

@@ -31,6 +31,7 @@ export function goetheCommand(read: LimitedRead, logOptions: string): string {
     ...option('--since', since),
     ...option('--until', until),
     ...option('--from', start),
+    read.expired ? '--expired' : '',
     order === 'newest' ? '--reverse' : '',
     `--limit ${limit}`,
     logOptions,
@@ -57,6 +58,7 @@ export function typeScriptCode(read: LimitedRead): string {
     ...Object.entries({ since, until, from: start }).map(([name, text]) =>
       text === undefined ? '' : `${name}: ${positionCode(text)}`,
     ),
+    read.expired ? 'expired: true' : '',
     order === 'newest' ? 'reverse: true' : '',
     `limit: ${limit}`,
   ].filter((part) => part !== '')

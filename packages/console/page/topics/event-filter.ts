@@ -32,6 +32,8 @@ export interface EventRead extends EventChoice, Period {
   readonly start?: string | undefined
   /** The id before which it ends. */
   readonly end?: string | undefined
+  /** Also reads the events that exceed the age of a retention, which a hold may keep. */
+  readonly expired?: true | undefined
 }
 
 export interface LimitedRead extends EventRead {
@@ -58,7 +60,7 @@ function positionIn(text = ''): string | undefined {
 }
 
 export function eventsPath(read: EventRead, limit: number): string {
-  const { prefix, type, tags, since, until, start, end, order } = read
+  const { prefix, type, tags, since, until, start, end, expired, order } = read
   const reverse = order === 'newest' || undefined
   return pathOf(partsOf(read), {
     prefix,
@@ -68,6 +70,7 @@ export function eventsPath(read: EventRead, limit: number): string {
     until,
     from: start,
     to: end,
+    expired,
     reverse,
     limit,
   })

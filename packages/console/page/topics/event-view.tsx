@@ -30,6 +30,7 @@ export function EventView({ filter, period, version, isMissing }: EventViewProps
     ...filter,
     ...period.result,
     since: period.result.since ?? beginOfTime,
+    expired: true as const,
   }
   const page = usePage(isLive || isMissing ? undefined : read, filter.at, { version, isReading })
   const reload = (): void => {

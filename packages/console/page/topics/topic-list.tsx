@@ -119,7 +119,7 @@ function TopicRow({ topic, list }: { topic: string; list: Names | undefined }): 
       <td class="number">{result && countText(result.count)}</td>
       <td class="number">{result && sizeText(result.bytes)}</td>
       <td>{arrival && <time title={timeText(arrival)}>{agoText(arrival)}</time>}</td>
-      <td>{result?.first && <TopicActivity topic={topic} description={result} />}</td>
+      <td>{result?.latestTime && <TopicActivity topic={topic} description={result} />}</td>
     </tr>
   )
 }

@@ -78,3 +78,9 @@ export const commitMsMax = 1000
 /** For so many combinations of topics and query, a log remembers so many spans of ids without an event in order. */
 export const passedSelectionsMax = 256
 export const passedSpansMax = 16
+
+/** Retention redacts so many expired events together, and then stores its progress. Fewer would rewrite more blocks twice. */
+export const expiredEventsMax = 5000
+
+/** A periodic run of retention redacts for this long, so that the trims of the next run do not wait. That run goes on. */
+export const expiryRunMs = 30_000

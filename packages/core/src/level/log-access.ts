@@ -17,7 +17,8 @@ export class LogAccess {
   importEnd: Promise<void> | undefined
   #endImport = (): void => undefined
   #isImporting = false
-  #isFinishing = false
+  /** The calls of `finish` in flight. */
+  #finishing = 0
   readonly #edits = new Set<Promise<unknown>>()
   /** Creates the error for all calls, once the log is closed. */
   #closed: (() => GoetheError) | undefined
@@ -52,16 +53,16 @@ export class LogAccess {
 
   /** Like `assertOpen`, but passes during `finish`. */
   assertReadable(): void {
-    if (!this.#isFinishing) this.assertOpen()
+    if (this.#finishing === 0) this.assertOpen()
   }
 
-  /** Runs the last work of a closed log, which still has to read events. */
-  async finish(run: () => Promise<void>): Promise<void> {
-    this.#isFinishing = true
+  /** Runs work that closing waits for, and that still has to read events then. */
+  async finish<Result>(run: () => Promise<Result>): Promise<Result> {
+    this.#finishing++
     try {
-      await run()
+      return await run()
     } finally {
-      this.#isFinishing = false
+      this.#finishing--
     }
   }
 

@@ -36,9 +36,11 @@ export class LogLifecycle {
       this.#cleanUp = this.#lose(loss).catch(() => undefined)
     })
     space.start()
+    // A log that only reads needs that day too, for its floors.
+    if (readOnly === undefined || feed.lastId > 0n)
+      this.#parts.upgradeDay.begin(this.#parts.history.unmarkedName)
     if (readOnly !== undefined) return void committer.close(readOnly)
     time.begin(feed.lastId)
-    this.#parts.upgradeDay.begin(this.#parts.history.unmarkedName)
     if (!store.root.isOffline) return this.startUpkeep()
     this.#parts.access.onlyReads = true
     store.root.on('write', this.startUpkeep)
@@ -63,7 +65,7 @@ export class LogLifecycle {
     if (this.#hasUpkeep && this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
   }
 
-  /** Makes closing wait for an append that still reads after its commit. */
+  /** Makes closing wait for an append or a trim that still reads after its commit. */
   async finish<Result>(append: Promise<Result>): Promise<Result> {
     this.#appends.add(append)
     try {

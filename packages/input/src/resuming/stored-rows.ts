@@ -62,9 +62,10 @@ export class StoredRows {
   }
 
   async #listPeriods(): Promise<Period[]> {
-    const { topic, count } = this.#stored
+    const { topic, count, retention } = this.#stored
     if (count <= periodEventsMin) return [{ startMs: earliestTimeMs }]
-    const periods: Period[] = []
+    // A histogram leaves out the events that have expired but are still stored.
+    const periods: Period[] = retention?.ageMs === undefined ? [] : [{ startMs: earliestTimeMs }]
     let events = Infinity
     for (const bucket of await this.#log.histogram(topic)) {
       if (events >= periodEventsMin) {
@@ -97,7 +98,7 @@ export class StoredRows {
 
   async *#read(period: ReadOptions): AsyncGenerator<LogEvent[]> {
     const { topic, last } = this.#stored
-    const options: ReadOptions = { consistency: 'linearizable', ...period }
+    const options: ReadOptions = { consistency: 'linearizable', expired: true, ...period }
     for await (const events of this.#log.read(topic, options).batches())
       yield events.filter(({ id }) => id > this.#afterId && id <= last.id)
   }

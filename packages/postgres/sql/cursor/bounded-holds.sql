@@ -20,19 +20,24 @@ language sql immutable as $$
   select c.bounded_hold and starts_with(c.consumer, 'projection-')
 $$;
 
+-- The cursors that read a topic, alone or with others.
+create function goethe.readers_of(of_topic text) returns setof goethe.cursors
+language sql stable as $$
+  select *
+  from goethe.cursors
+  where name > of_topic || ':' and name < of_topic || ';' and topics = of_topic
+  union all
+  select *
+  from goethe.cursors
+  where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)
+    and not goethe.skips_letters(topics, of_topic)
+$$;
+
 -- No consumer gets a server's own records, so none holds them.
 create function goethe.bounded_holders_of(of_topic text) returns setof goethe.cursors
 language sql stable as $$
   select *
-  from (
-    select *
-    from goethe.cursors
-    where name > of_topic || ':' and name < of_topic || ';' and topics = of_topic
-    union all
-    select *
-    from goethe.cursors
-    where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)
-      and not goethe.skips_letters(topics, of_topic)) readers
+  from goethe.readers_of(of_topic)
   where bounded_hold and not starts_with(of_topic, '.stream/')
 $$;
 

@@ -187,13 +187,14 @@ end $$;
 -- The results for { topic or prefix, after, through, intervalNs }, in the order of time. With
 -- { byTime }, an event that is out of order counts at its own time. Before 1970, { earlyAfter } and
 -- { earlyThrough } replace the bounds, because version 7 of the schema would fail on those times. A
--- prefix leaves out the dead letters that its reads skip.
+-- prefix leaves out the dead letters that its reads skip. age-floors.sql explains { floors }.
 create function goethe.count_by_interval(request jsonb) returns jsonb
 language plpgsql stable set jit = off set plan_cache_mode = force_custom_plan as $$
 declare
   interval_ns bigint := request->>'intervalNs';
   parts jsonb;
   letters jsonb;
+  expired jsonb;
 begin
   if not goethe.knows_enough(request, 8) and (request->>'after')::bigint < 0 then
     perform goethe.refuse_early_times(case
@@ -202,10 +203,16 @@ begin
   end if;
   request := request || jsonb_strip_nulls(
     jsonb_build_object('after', request->'earlyAfter', 'through', request->'earlyThrough'));
+  if jsonb_exists(request, 'topic') then
+    request := request || jsonb_build_object('after', greatest((request->>'after')::bigint,
+      goethe.time_of_ms(goethe.floor_of(request->>'topic', request)) - 1));
+  else
+    expired := goethe.count_below_floors(request);
+  end if;
   parts := goethe.count_all_by_interval(request);
   if request->>'prefix' <> '' then letters := goethe.count_skipped_letters(request); end if;
-  if letters is null then return parts; end if;
-  -- A result may stand for its whole bucket, so the letters are subtracted from that.
+  if letters is null and expired is null then return parts; end if;
+  -- A result may stand for its whole bucket, so both are subtracted from that.
   return (
     select coalesce(jsonb_agg(jsonb_build_array(number, count, bytes) order by number), '[]')
     from (
@@ -213,7 +220,7 @@ begin
         min((part->>0)::bigint) as number,
         sum((part->>1)::bigint) as count,
         sum((part->>2)::bigint) as bytes
-      from jsonb_array_elements(parts || letters) part
+      from jsonb_array_elements(parts || coalesce(letters, '[]') || coalesce(expired, '[]')) part
       group by goethe.end_of_bucket((part->>0)::numeric * interval_ns, request)) buckets
     where count > 0);
 end $$;
@@ -251,6 +258,9 @@ begin
         and (is_by_time or (l.id > after and l.id <= through))
         and e.at > after
         and e.at <= through
+        -- `count_below_floors` has the earlier ones.
+        and (not is_by_time
+          or (goethe.ms_of_time(e.at) < goethe.floor_of(l.topic, request)) is not true)
       group by 1) intervals);
 end $$;
 

@@ -14,7 +14,7 @@
 -- later pages then pass that id as their `time_mark`, so all of them show one moment. Two equal
 -- places make the request a question: it gets its page only from topics that are in order. If a
 -- period reaches back to 1970, `early_period` replaces it, because version 7 of the schema would
--- fail on earlier places.
+-- fail on earlier places. `floors` is a request of age-floors.sql.
 create function goethe.read(requests jsonb)
 returns table (lines text, payloads text, bytes text, through text, removal text, is_torn text)
 language plpgsql stable with fixed plans as $$
@@ -29,7 +29,7 @@ begin
     select *
     from jsonb_to_recordset(requests) as (
       search jsonb, after bigint, through bigint, count_max int, bytes_max int, backwards boolean,
-      removal bigint, period numeric[], early_period numeric[], time_mark bigint)
+      removal bigint, period numeric[], early_period numeric[], time_mark bigint, floors jsonb)
   loop
     asked.search := goethe.search_of_read(asked.search);
     asked.through := least(asked.through, mark);
@@ -53,9 +53,9 @@ begin
           e.payload,
           goethe.size_of(e) as size,
           sum(goethe.size_of(e)) over (rows unbounded preceding) as bytes_through
-        from goethe.find_by_time(
+        from goethe.find_above_floors(
           asked.search, asked.period[1], asked.period[2], asked.through, asked.count_max,
-          asked.backwards) e) page
+          asked.backwards, coalesce(asked.floors, '{}')) e) page
       where bytes_through - size < asked.bytes_max;
     else
       select string_agg(line, E'\n'), encode(string_agg(payload, ''), 'base64'), sum(size)

@@ -12,6 +12,7 @@ export const cursorLockers: ReadonlySet<Operation> = new Set<Operation>([
   'delete_topic_if',
   'end_delays',
   'end_erasure',
+  'expire_events',
   'heartbeat',
   'join_consumer',
   'pause_consumer',

@@ -50,6 +50,8 @@ export interface SourceOptions {
   readonly signal: AbortSignalLike | undefined
   /** The places of a period. With `noPlaces`, the source ends at once if it `hasFoundTimes`. */
   readonly period?: Places | undefined
+  /** See `PageRequest`. */
+  readonly expired?: boolean | undefined
   /** Called with whether the first page was the whole read. */
   readonly onFirstPage?: ((isWhole: boolean) => void) | undefined
 }
@@ -155,6 +157,7 @@ export class PageSource implements RangeSource<EventList> {
       removal: this.#removal,
       isFirst: !this.#hasPage,
       period: this.#hasPage ? undefined : period,
+      expired: this.#options.expired,
     }
     const page =
       this.#timeOrder === undefined

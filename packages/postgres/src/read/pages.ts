@@ -1,5 +1,12 @@
 /** Fetches pages of events. Short reads that wait at the same time share a statement. */
-import { type LogEvent, type Places, higher, isGoetheError, nextTurn } from '@goethe/core/engine'
+import {
+  type Clock,
+  type LogEvent,
+  type Places,
+  higher,
+  isGoetheError,
+  nextTurn,
+} from '@goethe/core/engine'
 import type { Row } from '../database/attempt.js'
 import type { Database } from '../database/database.js'
 import { eventsOf } from '../database/event-rows.js'
@@ -23,6 +30,8 @@ export interface PageRequest {
   readonly period?: Places | undefined
   /** The `through` of the reader's first page, if that `isByTime`. */
   readonly timeMark?: bigint | undefined
+  /** True if a read by time also gets the events below the floors of their topics. */
+  readonly expired?: boolean | undefined
 }
 
 export interface Page {
@@ -57,10 +66,12 @@ const timePrefix = 'time:'
 export class Pages {
   readonly #database: Database
   readonly #short = new Set<QueuedRead>()
+  readonly #givenClock: Clock | undefined
   #statements = 0
   #isPlanned = false
 
-  constructor(database: Database) {
+  constructor(database: Database, givenClock?: Clock) {
+    this.#givenClock = givenClock
     this.#database = database
   }
 
@@ -93,6 +104,7 @@ export class Pages {
   }
 
   async #send(reads: readonly QueuedRead[]): Promise<void> {
+    const floors = { floors: true, now: this.#givenClock?.now().toString() }
     const requests = reads.map(({ request }) => ({
       search: request.search,
       after: textOfId(request.after),
@@ -103,6 +115,7 @@ export class Pages {
       removal: request.removal,
       ...(request.period && periodFields(request.period)),
       time_mark: request.timeMark?.toString(),
+      floors: request.period && !request.expired ? floors : undefined,
     }))
     try {
       const values = [JSON.stringify(requests)]

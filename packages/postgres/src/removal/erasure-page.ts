@@ -1,13 +1,19 @@
 /** Finds the events whose content an erasure must replace. */
 import { LogEvent, type Redactor, storedAttributes } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
-import type { Search } from '../operations/fields.js'
+import type { Id, Search } from '../operations/fields.js'
 import type { ErasureTask, RedactedEvent } from '../operations/removals.js'
 
 /** The events to look at, and what becomes of each. */
 export interface Walk {
   readonly source:
     | { readonly search: Search; readonly topics: ErasureTask['topics'] }
+    | {
+        readonly search: Search
+        readonly topics: ErasureTask['topics']
+        readonly periodAfter: Id
+        readonly periodThrough: Id
+      }
     | { readonly origin: string }
   readonly redact: Redactor
 }

@@ -2,17 +2,21 @@
 import {
   type CheckedRedaction,
   type RedactOptions,
+  type RedactedPeriod,
   type RedactedTags,
   type TopicSelector,
+  beginOfTime,
   checkRedact,
   checkSelector,
+  endOfTime,
+  nanoseconds,
+  placeOfTime,
   redactorOfLetters,
   redactorOfMatches,
 } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
 import { idMax } from '../database/ids.js'
 import { searchOf } from '../database/search.js'
-import type { Search } from '../operations/fields.js'
 import type { ErasureProgress, ErasureState, ErasureTask } from '../operations/removals.js'
 import { removeScheduled } from '../schedule/remove-scheduled.js'
 import { type Walk, erasurePage } from './erasure-page.js'
@@ -24,6 +28,8 @@ export class Erasure {
   readonly #name: string
   readonly #task: ErasureTask
   readonly #isCaller: boolean
+  /** The `throughId` of the stage 'content' stays, so one walk serves all its steps. */
+  #walk: Walk | undefined
 
   /** `isCaller` is false for a process that continues the erasure of another call. */
   constructor(database: Database, name: string, task: ErasureTask, isCaller: boolean) {
@@ -39,13 +45,16 @@ export class Erasure {
     const request = { name: this.#name, stage, afterId }
     if (stage === 'waiting') {
       const throughMs = isCaller ? undefined : Number(BigInt(beganAt) / 1_000_000n)
-      this.scheduledCount += await removeScheduled(database, scheduledSearchOf(this.#task), {
-        throughMs,
-      })
+      this.scheduledCount += await removeWaiting(database, this.#task, { throughMs })
       return database.change('pass_waiting', { isCaller, ...request })
     }
     if (stage === 'events') return database.change('delete_events', { isCaller, ...request })
-    const walk = walkOf(this.#task, BigInt(throughId), BigInt(beganAt))
+    const walk = (this.#walk ??= await walkOf(
+      database,
+      this.#task,
+      BigInt(throughId),
+      BigInt(beganAt),
+    ))
     const { events, isLast, afterId: nextId } = await erasurePage(database, walk, afterId)
     if (isLast && events.length === 0) return database.change('end_erasure', request)
     return database.change('redact_events', { events, nextId, ...request })
@@ -59,8 +68,8 @@ export async function countRedactions(
   tags: RedactedTags | undefined,
 ): Promise<number> {
   await database.catchUp()
-  let count = await removeScheduled(database, scheduledSearchOf(task), { dryRun: true })
-  const walk = walkOf(task, idMax, 0n, tags)
+  let count = await removeWaiting(database, task, { dryRun: true })
+  const walk = await walkOf(database, task, idMax, 0n, tags)
   for (let afterId = '0'; ;) {
     const page = await erasurePage(database, walk, afterId)
     count += page.events.length
@@ -78,11 +87,25 @@ function redactionOf(task: ErasureTask): CheckedRedaction | undefined {
   return checkRedact(selectorOf(task), JSON.parse(task.options) as RedactOptions)
 }
 
-function scheduledSearchOf(task: ErasureTask): Search {
-  return searchOf(checkSelector(selectorOf(task)), redactionOf(task)?.query, false)
+/** Scheduled events have no time yet, so a period leaves them alone. */
+async function removeWaiting(
+  database: Database,
+  task: ErasureTask,
+  options: Parameters<typeof removeScheduled>[2],
+): Promise<number> {
+  const { query, period } = redactionOf(task) ?? {}
+  if (period !== undefined) return 0
+  const search = searchOf(checkSelector(selectorOf(task)), query, false)
+  return await removeScheduled(database, search, options)
 }
 
-function walkOf(task: ErasureTask, throughId: bigint, now: bigint, tags?: RedactedTags): Walk {
+async function walkOf(
+  database: Database,
+  task: ErasureTask,
+  throughId: bigint,
+  now: bigint,
+  tags?: RedactedTags,
+): Promise<Walk> {
   const topics = selectorOf(task)
   const redaction = redactionOf(task)
   if (redaction === undefined) {
@@ -90,9 +113,31 @@ function walkOf(task: ErasureTask, throughId: bigint, now: bigint, tags?: Redact
     return { source: { origin }, redact: redactorOfLetters(origin, throughId, now) }
   }
   const redact = redactorOfMatches(topics, redaction, throughId, now)
-  return {
-    // Dead letters have the type and the tags of their events, and may be in any topic.
-    source: { search: searchOf(checkSelector('*'), redaction.query, false), topics: task.topics },
-    redact: tags?.watch(redact) ?? redact,
+  // Dead letters have the type and the tags of their events, and may be in any topic.
+  const source = {
+    search: searchOf(checkSelector('*'), redaction.query, false),
+    topics: task.topics,
   }
+  const ids = redaction.period && (await idsOfPeriod(database, topics, redaction.period))
+  return { source: { ...source, ...ids }, redact: tags?.watch(redact) ?? redact }
+}
+
+/** The range of ids that has the events of a period. */
+async function idsOfPeriod(
+  database: Database,
+  topics: TopicSelector,
+  { since, until }: RedactedPeriod,
+): Promise<{ periodAfter: string; periodThrough: string }> {
+  // The search sees only the events up to the last mark.
+  await database.catchUp()
+  const request = {
+    search: searchOf(checkSelector(topics), undefined, false),
+    after: '0',
+    through: String(idMax),
+    low: String(since === undefined ? beginOfTime : placeOfTime(nanoseconds(since))),
+    high: String(until === undefined ? endOfTime : placeOfTime(nanoseconds(until))),
+  }
+  const first = await database.ask('next_in_period', { backwards: false, ...request })
+  const last = await database.ask('next_in_period', { backwards: true, ...request })
+  return { periodAfter: String(BigInt(first ?? 1) - 1n), periodThrough: last ?? '0' }
 }

@@ -39,6 +39,7 @@ describe.skipIf(!hasReleasedEngine)('a backfill that the last release has stored
     const printed = await printedBy(async () => {
       expect([await countAfter(0, log), await countAfter(dayMs - 1, log)]).toEqual([2, 2])
     })
+    expect((await log.describe('scans')).earliestTime).toEqual(new Date('2019-05-03'))
     expect(printed).toEqual(['GOETHE_EXPIRED_BACKFILL', 'GOETHE_EXPIRED_BACKFILL'])
     expect([await countAfter(2, old), await countAfter(0, log)]).toEqual([2, 2])
     expect([await countAfter(dayMs - 1, log), await countAfter(2, log)]).toEqual([2, 1])

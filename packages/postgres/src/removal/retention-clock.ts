@@ -26,6 +26,8 @@ export interface RetentionRun {
   readonly beginsDay: boolean
   /** True if the run before was in another hour, or before an upgrade. */
   readonly isCheckDue: boolean
+  /** True until a run has done this day's redaction of expired events. */
+  readonly isExpiryDue: boolean
 }
 
 /** Timers are not exact. A run that is due a moment after a tick must not wait for the next one. */
@@ -64,7 +66,7 @@ export class RetentionClock {
     for (;;) {
       const askedAtMs = this.#elapsedMs()
       const reading = await database.ask('read_retention_clock')
-      const { version, ranAt, now } = reading
+      const { version, ranAt, expiredAt, now } = reading
       const time = this.#timeOf(reading)
       const clocksAgree = Math.abs(msBetween(clock.now(), BigInt(now))) <= clockStepMsMax
       if (isForced || (cause === 'appendDue' && clocksAgree)) time.confirm()
@@ -97,6 +99,9 @@ export class RetentionClock {
           time,
           beginsDay,
           isCheckDue,
+          isExpiryDue:
+            expiredAt === null ||
+            (expiredAt !== undefined && !isSameDay(BigInt(expiredAt), time.now())),
           lastId: reading.lastId,
           dueBy: BigInt(now) + leadOfIds(stored),
         }

@@ -31,6 +31,7 @@ export function addPeriod(request: ReadRequest, period: ExactPeriod): void {
   }
   request.earlyTimes = true
   if (period[logOrderKey]) request.logOrder = true
+  if (period.expired) request.expired = true
 }
 
 export function isPeriodRequest({ since, until, sinceMs, untilMs }: ReadRequest): boolean {
@@ -41,7 +42,7 @@ export function isPeriodRequest({ since, until, sinceMs, untilMs }: ReadRequest)
 export function boundsFromMessage(request: ReadRequest): OrderedReadOptions {
   if (!isPeriodRequest(request))
     return { from: positionInputFromMessage(request.from), to: request.to }
-  const { reverse, logOrder = false, earlyTimes } = request
+  const { reverse, logOrder = false, earlyTimes, expired } = request
   const since = timeOfFields(request.since, request.sinceMs)
   const until = timeOfFields(request.until, request.untilMs)
   const afterTime = timeOfFields(request.afterTime, request.afterTimeMs)
@@ -54,5 +55,5 @@ export function boundsFromMessage(request: ReadRequest): OrderedReadOptions {
     from?.at.case === 'after'
       ? startBehind({ id: from.at.value, time }, reverse)
       : positionInputFromMessage(from)
-  return { since, until, from: start, to, [logOrderKey]: logOrder }
+  return { since, until, from: start, to, expired, [logOrderKey]: logOrder }
 }

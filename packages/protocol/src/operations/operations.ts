@@ -322,20 +322,32 @@ const table = {
   redact: operation('redact', methods.redactEvents, {
     kind: 'write',
     request(topics, options) {
-      const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+      const { query, period, reason, keepTags, dryRun } = checkRedact(topics, options)
+      const settings = { reason, keepTags, dryRun, refuseOtherTags: options.keepTags === undefined }
+      const [sinceMs, untilMs] = [period?.since, period?.until].map(
+        (time) => time && BigInt(time.getTime()),
+      )
       return create(messages.RedactEventsRequestSchema, {
         topics: selectorToMessage(topics),
         match: queryToMessage(query),
-        settings: { reason, keepTags, dryRun, refuseOtherTags: options.keepTags === undefined },
+        ...(period === undefined ? { settings } : { period: { settings, sinceMs, untilMs } }),
       })
     },
-    async serve(log, { topics, match, reason, settings }) {
+    async serve(log, request) {
+      const { topics, match, reason, period } = request
+      if (period !== undefined && (reason !== '' || request.settings !== undefined))
+        throw new ArgumentError("With 'period', the fields 'reason' and 'settings' must be empty")
+      const { settings } = period ?? request
       const warnings: string[] = []
       const keepTags = settings?.keepTags ?? []
       const { count } = await log.redact(
         notEmpty(selectorFromMessage(topics), "The field 'topics'"),
         {
-          match: notEmpty(queryFromMessage(match), "The field 'match'"),
+          ...((period === undefined || match.length > 0) && {
+            match: notEmpty(queryFromMessage(match), "The field 'match'"),
+          }),
+          ...(period?.sinceMs !== undefined && { since: new Date(Number(period.sinceMs)) }),
+          ...(period?.untilMs !== undefined && { until: new Date(Number(period.untilMs)) }),
           reason: settings?.reason || reason,
           keepTags: settings?.refuseOtherTags && keepTags.length === 0 ? undefined : keepTags,
           dryRun: settings?.dryRun,

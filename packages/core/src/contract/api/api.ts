@@ -333,7 +333,8 @@ export interface EventLogApi extends RetryApi {
   /**
    * Replaces the payload, the tags and the metadata of events with a marker that says when and why: the event then
    * has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences, times and types stay. The dead
-   * letters of these events are redacted too, in all topics. Scheduled events that match are removed. Conditions
+   * letters of these events are redacted too, in all topics. Scheduled events that match are removed, unless you pass
+   * `since` or `until`. Such a period selects a dead letter by the time of its event. Conditions
    * no longer find an event by its tags, except for those of `keepTags`. The log erases the old bytes from its
    * files in the background (see `waitForErasure`); earlier backups still have them. Rejects as `append` does if
    * the log is not writable.

@@ -149,6 +149,11 @@ export interface ReadOptions extends ConsistencyOptions {
    * `match`. Default: false.
    */
   deadLetters?: boolean | undefined
+  /**
+   * Makes a period in time order include the stored events that exceed the age of their topic's retention. It leaves
+   * them out if the topic has events out of order. Default: false.
+   */
+  expired?: boolean | undefined
   /** Ends the read with GOETHE_ABORTED before its next event, even while it waits. */
   signal?: AbortSignalLike | undefined
 }

@@ -1,5 +1,5 @@
 import type { AbortSignalLike } from './abort-signal.js'
-import type { EventQuery } from './read-api.js'
+import type { EventQuery, TimeInput } from './read-api.js'
 import type { GoetheError } from '../errors.js'
 
 export interface VerifyOptions {
@@ -37,8 +37,15 @@ export type VerifyStep =
     }
 
 export interface RedactOptions {
-  /** The events to redact, by types and tags. The log refuses an item whose `types` or `tags` is present but undefined. */
-  match: EventQuery
+  /**
+   * The events to redact, by types and tags. You may leave it out if you pass `since` or `until`. The log refuses each of these
+   * three options, and the `types` or `tags` of an item, if it is present but undefined.
+   */
+  match?: EventQuery
+  /** Redacts only events whose `time` is at or after this one. It takes no id. Default: no limit. */
+  since?: Exclude<TimeInput, bigint>
+  /** Redacts only events whose `time` is before this one. It takes no id. Default: no limit. */
+  until?: Exclude<TimeInput, bigint>
   /** The reason, which readers of the events see: at most 1,000 characters. */
   reason: string
   /**

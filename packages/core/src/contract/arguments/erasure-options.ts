@@ -1,23 +1,37 @@
 import type { EventQuery, TopicSelector } from '../api/read-api.js'
 import type { ErasureOptions, RedactOptions } from '../api/upkeep-api.js'
+import { type Clock, dateOf, systemClock } from '../clock.js'
 import { ArgumentError } from '../errors.js'
 import { redactReasonMax, tagsMax } from '../limits.js'
 import { checkBoolean, checkOptions, checkSignal } from './arguments.js'
 import { checkLabel } from './event-label.js'
 import { type CheckedQuery, checkQuery } from './event-query.js'
+import { exactTime, isTime } from './exact-position.js'
 import { describeValue } from './names.js'
 import { checkSelector } from './position.js'
 
 export interface CheckedRedaction {
-  query: CheckedQuery
+  /** Undefined only with a period. */
+  query: CheckedQuery | undefined
+  period: RedactedPeriod | undefined
   reason: string
   keepTags: string[]
   dryRun: boolean
 }
 
-/** Throws ArgumentError for wrong options. */
-export function checkRedact(topics: TopicSelector, options: RedactOptions): CheckedRedaction {
-  checkOptions(options, ['match', 'reason', 'keepTags', 'dryRun', 'onWarning'])
+/** It has at least one of the two, and no key whose value is undefined. So it can be spread into options. */
+export interface RedactedPeriod {
+  readonly since?: Date
+  readonly until?: Date
+}
+
+/** Throws ArgumentError for wrong options. A time such as '-1h' counts from the clock. */
+export function checkRedact(
+  topics: TopicSelector,
+  options: RedactOptions,
+  clock: Clock = systemClock(),
+): CheckedRedaction {
+  checkOptions(options, ['match', 'since', 'until', 'reason', 'keepTags', 'dryRun', 'onWarning'])
   checkSelector(topics)
   const { match, reason, keepTags = [], dryRun, onWarning } = options ?? {}
   if (onWarning !== undefined && typeof onWarning !== 'function') {
@@ -25,9 +39,10 @@ export function checkRedact(topics: TopicSelector, options: RedactOptions): Chec
   }
   const query = checkQuery(match)
   checkNoMissingValue(match)
-  if (query === undefined) {
+  const period = checkPeriod(options ?? {}, clock)
+  if (query === undefined && (period === undefined || 'match' in options)) {
     throw new ArgumentError(
-      "'match' must name the types or tags to redact; it cannot select all events",
+      "'match' must name the types or tags to redact; it cannot select all events. To redact a whole period, pass 'since' or 'until' instead",
     )
   }
   if (typeof reason !== 'string' || reason === '' || reason.length > redactReasonMax) {
@@ -35,7 +50,36 @@ export function checkRedact(topics: TopicSelector, options: RedactOptions): Chec
       `'reason' must be a string of 1 to ${redactReasonMax} characters; got ${describeValue(reason)}`,
     )
   }
-  return { query, reason, keepTags: checkNames(keepTags), dryRun: checkBoolean('dryRun', dryRun) }
+  const names = checkNames(keepTags)
+  return { query, period, reason, keepTags: names, dryRun: checkBoolean('dryRun', dryRun) }
+}
+
+/** The options with a Date for each time, so that they mean the same in each step and in each process. */
+export function exactRedact(
+  topics: TopicSelector,
+  options: RedactOptions,
+  clock: Clock,
+): RedactOptions {
+  return { ...options, ...checkRedact(topics, options, clock).period }
+}
+
+function checkPeriod(options: Partial<RedactOptions>, clock: Clock): RedactedPeriod | undefined {
+  const period: { since?: Date; until?: Date } = {}
+  for (const name of ['since', 'until'] as const) {
+    if (!(name in options)) continue
+    const time = options[name]
+    // A number in the wrong unit, or a lookup that has found nothing, would erase far more.
+    if (time === undefined || !isTime(time)) {
+      throw new ArgumentError(
+        `'${name}' of a redaction must be a time, such as a Date or '2026-01-31'; got ${describeValue(time)}. For no limit, leave the key out`,
+      )
+    }
+    period[name] = dateOf(exactTime(name, time, clock))
+  }
+  const { since, until } = period
+  if (since !== undefined && until !== undefined && since > until)
+    throw new ArgumentError("'since' must not be after 'until'")
+  return (since ?? until) === undefined ? undefined : period
 }
 
 /** A lookup that has found nothing gives undefined, with which the item would match the events of everybody. */

@@ -1,6 +1,7 @@
 import type { Retention } from '../api/topic-api.js'
 import { msOfTime } from '../clock.js'
 import { futureTimeMsMax } from '../limits.js'
+import { type ExpiryProgress, readExpiryProgress, writeExpiryProgress } from './expiry-progress.js'
 import { RecordReader, RecordWriter } from './record.js'
 
 /** The stored state of a topic, in addition to its events. */
@@ -9,6 +10,8 @@ export interface TopicRecord {
   createdId: bigint
   retention: Retention | null
   trimmed: Readonly<Trimmed>
+  /** Release 0.14 and exports leave it out. */
+  expiry?: ExpiryProgress | undefined
 }
 
 /** The part of a topic that was trimmed from its start. */
@@ -36,7 +39,7 @@ function latestMsOfId(id: bigint): number {
 
 /** Encodes the value of a `topics` entry. Retention limits are stored plus one; 0 means none. */
 export function encodeTopicRecord(record: TopicRecord): Uint8Array {
-  const { createdId, retention, trimmed } = record
+  const { createdId, retention, trimmed, expiry } = record
   const bound = (value: number | undefined): number => (value === undefined ? 0 : value + 1)
   const writer = new RecordWriter()
     .id(createdId)
@@ -47,6 +50,8 @@ export function encodeTopicRecord(record: TopicRecord): Uint8Array {
     .number(bound(retention?.bytes))
     .number(bound(retention?.count))
   const lagMs = trimmed.latestMs === undefined ? 0 : latestMsOfId(trimmed.id) - trimmed.latestMs
+  if (expiry !== undefined && expiry.ageMs === retention?.ageMs)
+    return writeExpiryProgress(writer.number(Math.max(lagMs, 0)), expiry).seal()
   return (lagMs > 0 ? writer.number(lagMs) : writer).seal()
 }
 
@@ -60,14 +65,16 @@ export function decodeTopicRecord(bytes: Uint8Array): TopicRecord {
   const ageMs = reader.number()
   const maxBytes = reader.number()
   const count = reader.number()
-  if (!reader.ended) stored.latestMs = latestMsOfId(stored.id) - reader.number()
+  const lagMs = reader.ended ? 0 : reader.number()
+  if (lagMs > 0) stored.latestMs = latestMsOfId(stored.id) - lagMs
   if (ageMs + maxBytes + count === 0) return { createdId, trimmed, retention: null }
   const retention: Retention = {
     ...(ageMs > 0 && { ageMs: ageMs - 1 }),
     ...(maxBytes > 0 && { bytes: maxBytes - 1 }),
     ...(count > 0 && { count: count - 1 }),
   }
-  return { createdId, trimmed, retention }
+  if (reader.ended) return { createdId, trimmed, retention }
+  return { createdId, trimmed, retention, expiry: readExpiryProgress(reader) }
 }
 
 /** Encodes the retention of a topic without events, as a record whose other fields are 0. */

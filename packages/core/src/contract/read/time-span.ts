@@ -15,9 +15,10 @@ export async function withTimeSpan(
   description: TopicDescription,
   options?: ConsistencyOptions,
 ): Promise<TopicDescription> {
-  const { topic, first, last, latestTime } = description
+  const { topic, first, last, latestTime, retention } = description
   if (first === undefined || latestTime !== undefined) return description
   const period = { until: afterAllTimes, limit: 1, consistency: options?.consistency }
+  let isDamaged = false
   const ends = await Promise.all(
     [false, true].map((reverse) =>
       log
@@ -25,13 +26,17 @@ export async function withTimeSpan(
         .toArray()
         .catch((error: unknown) => {
           // An operator describes a damaged topic in order to trim it.
-          if (isGoetheError(error, 'GOETHE_CORRUPT')) return []
-          throw error
+          if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+          isDamaged = true
+          return []
         }),
     ),
   )
   // The first and the last event stand in for those that are damaged, or that a trim has taken meanwhile.
-  const times = [first, last, ...ends.flat()].map(({ time }) => time.getTime())
+  // But they may have expired, and then no seek finds them.
+  const standIns = isDamaged || retention?.ageMs === undefined ? [first, last] : []
+  const times = [...standIns, ...ends.flat()].map(({ time }) => time.getTime())
+  if (times.length === 0) return description
   description.earliestTime = new Date(Math.min(...times))
   description.latestTime = new Date(Math.max(...times))
   return description

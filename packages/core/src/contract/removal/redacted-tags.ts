@@ -15,7 +15,8 @@ export class RedactedTags {
   /** A tag without a colon may itself be personal data, which no error must print. */
   #hasUnnamed = false
 
-  constructor({ items }: CheckedQuery) {
+  constructor(query: CheckedQuery | undefined) {
+    const items = query?.items ?? []
     this.#matched = new Set(items.flatMap(({ tags }) => tags.map(({ text }) => text)))
   }
 

@@ -1,18 +1,18 @@
 /** Which events a redaction and the deletion of a topic change, and what is left of them. `now` is in nanoseconds. */
 import type { LogEvent } from '../api/log-event.js'
 import type { TopicSelector } from '../api/read-api.js'
-import type { CheckedRedaction } from '../arguments/erasure-options.js'
+import type { CheckedRedaction, RedactedPeriod } from '../arguments/erasure-options.js'
 import { matchesEvent } from '../arguments/event-match.js'
 import { selects } from '../arguments/position.js'
 import { dateOf } from '../clock.js'
-import { originsOf } from '../format/dead-letter-origin.js'
+import { originalOf, originsOf } from '../format/dead-letter-origin.js'
 import { isOwnTopic } from '../format/own-records.js'
 import { type Redactor, redactedEvent, redactionMark } from '../format/redaction-mark.js'
 
 /** Redacts the matching events of these topics up to an id, and their dead letters. */
 export function redactorOfMatches(
   topics: TopicSelector,
-  { query, reason, keepTags }: CheckedRedaction,
+  { query, period, reason, keepTags }: CheckedRedaction,
   throughId: bigint,
   now: bigint,
 ): Redactor {
@@ -20,7 +20,10 @@ export function redactorOfMatches(
   const isKept = (tag: string): boolean =>
     keepTags.some((name) => tag === name || tag.startsWith(`${name}:`))
   return (event) =>
-    matchesEvent(query, event) && !isOwnTopic(event.topic) && stemsFrom(event, topics, throughId)
+    (query === undefined || matchesEvent(query, event)) &&
+    !isOwnTopic(event.topic) &&
+    stemsFrom(event, topics, throughId) &&
+    (period === undefined || isWithin(period, timeIn(event, topics)))
       ? redactedEvent(event, mark, event.tags.filter(isKept))
       : undefined
 }
@@ -37,4 +40,16 @@ function stemsFrom(event: LogEvent, topics: TopicSelector, throughId: bigint): b
   return [event, ...originsOf(event)].some(
     ({ topic, id }) => selects(topics, topic) && BigInt(id) <= throughId,
   )
+}
+
+/** The time of an event. A dead letter shares the fate of its event, so it has the time of the earliest one in these topics. */
+function timeIn(event: LogEvent, topics: TopicSelector): Date {
+  let { time } = event
+  for (let original = originalOf(event); original !== undefined; original = originalOf(original))
+    if (selects(topics, original.topic)) time = original.time
+  return time
+}
+
+function isWithin({ since, until }: RedactedPeriod, time: Date): boolean {
+  return (since === undefined || time >= since) && (until === undefined || time < until)
 }

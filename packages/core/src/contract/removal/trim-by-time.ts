@@ -1,5 +1,6 @@
 /** What a trim by time needs besides the removal, in the engines and in the clients. */
 import type { BasicLogApi } from '../api/api.js'
+import type { LogEvent } from '../api/log-event.js'
 import type { TrimOptions, TrimResult } from '../api/topic-api.js'
 import { isAgeText } from '../arguments/position-text.js'
 import { checkTrimTime, exactTrim, isFutureTrim } from '../arguments/trim-options.js'
@@ -34,17 +35,14 @@ export async function refuseFutureTrim(
   if (isFutureTrim(exact, ownNow)) checkTrimTime(exact, (await logNow(log)) ?? ownNow)
 }
 
-/** Adds `oldestLeft` to the result of a trim by this time. */
+/** Adds `oldestLeft` to the result of a trim by time. `findOldest` finds the oldest event before that time, even if it has expired. */
 export async function withOldestLeft(
-  log: Pick<BasicLogApi, 'read'>,
-  topic: string,
-  time: bigint,
   result: TrimResult,
+  findOldest: () => Promise<readonly LogEvent[]>,
 ): Promise<TrimResult> {
   if (result.heldBy !== undefined) return result
-  const options = { until: dateOf(time), limit: 1, consistency: 'linearizable' } as const
   try {
-    const [oldest] = await log.read(literally(topic), options).toArray()
+    const [oldest] = await findOldest()
     return oldest === undefined ? result : { ...result, oldestLeft: oldest.time }
   } catch (error) {
     // The caller cannot read that event either. After a close, though, a result would wrongly say that none is left.
@@ -61,5 +59,7 @@ export function trimResultOf(
   time: bigint | undefined,
   { lacksOldestLeft, ...result }: SentTrimResult,
 ): TrimResult | Promise<TrimResult> {
-  return lacksOldestLeft && time !== undefined ? withOldestLeft(log, topic, time, result) : result
+  if (!lacksOldestLeft || time === undefined) return result
+  const oldest = { until: dateOf(time), limit: 1, consistency: 'linearizable' } as const
+  return withOldestLeft(result, () => log.read(literally(topic), oldest).toArray())
 }

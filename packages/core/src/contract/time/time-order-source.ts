@@ -5,6 +5,7 @@ import { beyondAllIds } from '../arguments/position.js'
 import { abortedError } from '../errors.js'
 import type { AnyRange, RangeSource } from '../read/range-source.js'
 import { skipsLetters } from '../read/read-options.js'
+import { AgeFloors } from './age-floors.js'
 import { type RangeForm, rangesOfEvents } from './event-ranges.js'
 import type { ListedOptions } from './listed-stream.js'
 import type { Period } from './period.js'
@@ -50,6 +51,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
       disordered,
       skipsLetters: skipsLetters(period.read),
       passed: source.passed,
+      floors: period.read.expired ? undefined : await AgeFloors.of(source, topics, disordered),
     }
     return new TimeOrderSource(source, options, page, form, bounds)
   }

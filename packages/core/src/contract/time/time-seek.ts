@@ -3,6 +3,7 @@ import type { EventQuery } from '../api/read-api.js'
 import { checkQuery } from '../arguments/event-query.js'
 import { hidesLetters } from '../format/dead-letter-origin.js'
 import type { CheckedSeek } from '../read/seek-options.js'
+import { AgeFloors } from './age-floors.js'
 import type { ListedOptions } from './listed-stream.js'
 import {
   type Place,
@@ -40,12 +41,14 @@ export async function seekByTime(
   nearest: CheckedSeek['nearest'],
 ): Promise<LogEvent | undefined> {
   const endId = (await source.byId.lastId()) + 1n
+  const floors = await AgeFloors.of(source, selection.topics, selection.disordered)
   const first = (low: Place, high: Place, reverse: boolean): Promise<LogEvent | undefined> => {
     const options = {
       direction: new Direction(reverse),
       endId,
       passed: source.passed,
       skipsLetters: hidesLetters(selection.topics),
+      floors,
       ...selection,
     }
     return new TimeMerge(source, options, { low, high }).first()

@@ -37,7 +37,9 @@ export class ExportWriter {
 
   /** Cursors come last, so the frame also tells behind which id they keep events from the retention. */
   topic(topic: string, record: TopicRecord, heldId: bigint | undefined): Promise<void> {
-    const frame = new RecordWriter().text(topic).bytes(encodeTopicRecord(record))
+    const frame = new RecordWriter()
+      .text(topic)
+      .bytes(encodeTopicRecord({ ...record, expiry: undefined }))
     return this.#writeRecord('topic', heldId === undefined ? frame : frame.id(heldId))
   }
 

@@ -8,9 +8,13 @@ import type { Store, StoreOperation } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
 import { textOfBytes } from '../../contract/text/utf8.js'
 
+export async function hasLetterNotes(store: Store): Promise<boolean> {
+  return (await store.get(store.keyspaces.meta.key('letters'))) !== undefined
+}
+
 /** The notes to write. Undefined if the log has them already. */
 export async function earlierLetterNotes(store: Store): Promise<StoreOperation[] | undefined> {
-  if ((await store.get(store.keyspaces.meta.key('letters'))) !== undefined) return undefined
+  if (await hasLetterNotes(store)) return undefined
   const { events } = store.keyspaces
   const notes = new Map<string, StoreOperation>()
   for await (const [key, value] of store.scan(events.range())) {

@@ -7,12 +7,14 @@ import type { LogEvent } from '../../contract/api/log-event.js'
 import { isMatch } from '../../contract/arguments/event-query.js'
 import { nanosecondsPerMs } from '../../contract/clock.js'
 import { carriedMs } from '../../contract/format/time-tags.js'
+import type { TopicRecord } from '../../contract/format/topic-record.js'
 import {
   firstIdAt,
   higher,
   idOfPlace,
   lower,
   msOfPlace,
+  placeAt,
   placeOfTime,
 } from '../../contract/time/places.js'
 import type { TagSeek } from '../../contract/time/time-source.js'
@@ -29,6 +31,7 @@ interface SeekContext {
   readonly store: Store
   readonly states: TopicStates
   readonly times: StoredTimes
+  readonly floorOf: (record: TopicRecord | undefined) => number | undefined
 }
 
 type Point = Pick<DatedEvent, 'ms' | 'id'>
@@ -37,7 +40,7 @@ const key = new Uint32Array(keyWords)
 
 /** Returns the event, or an empty array if there is none. */
 export function seekTagNow(
-  { store, states, times }: SeekContext,
+  { store, states, times, floorOf }: SeekContext,
   { topic, match, time, reverse }: TagSeek,
 ): LogEvent[] | undefined {
   const index = store.eventIndex
@@ -46,7 +49,9 @@ export function seekTagNow(
   if (index === undefined || tag === undefined || state === undefined) return undefined
   if (times.topics.hasNow(topic) !== true) return undefined
   times.assertIntact()
-  const place = placeOfTime(reverse ? time + 1n : time)
+  const floorMs = floorOf(state.record)
+  let place = placeOfTime(reverse ? time + 1n : time)
+  if (floorMs !== undefined) place = higher(place, placeAt(floorMs, 0n))
   const bound = { ms: msOfPlace(place), id: idOfPlace(place) }
   const listed = nearestEntry(times, listHash('tag', tag.text), bound, reverse)
   if (listed === undefined) return undefined
@@ -64,7 +69,7 @@ export function seekTagNow(
   if (ordered === undefined) return undefined
 
   const best = listed && ordered ? nearer(listed, ordered, reverse) : (listed ?? ordered)
-  if (best === null) return []
+  if (best === null || (floorMs !== undefined && best.ms < floorMs)) return []
   const event = firstEventNow(index, topic, match, best.id, best.id)
   if (event?.id !== best.id || !isMatch(match, event.attributes)) return undefined
   const expectedMs = best === listed ? best.ms : undefined

@@ -38,6 +38,11 @@ export const readProperties = {
     ...time,
     description: `Reads only events before this time, in time order unless the read follows. ${time.description}`,
   },
+  expired: {
+    type: 'boolean',
+    description:
+      "Makes a period in time order include the stored events that exceed the age of their topic's retention",
+  },
   limit: { type: 'integer', minimum: 0, description: 'Largest number of events' },
   reverse: { type: 'boolean', description: 'Newest events first' },
   follow: {

@@ -265,7 +265,9 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
   app.post<{ Body: RedactOptions & { topics: TopicSelector } }>(
     '/redact',
     {
-      config: removal("A redaction takes 'match', 'keepTags' and 'dryRun' in the body"),
+      config: removal(
+        "A redaction takes 'match', 'since', 'until', 'keepTags' and 'dryRun' in the body",
+      ),
       schema: {
         operationId: 'redact',
         summary: 'Replace the content of events by a mark that says when and why',

@@ -84,8 +84,14 @@ export const redactBody = object(
       ...queryItem,
       type: ['object', 'array'],
       items: queryItem,
-      description: 'The events to redact, or several such items',
+      description: 'The events to redact, or several such items. Required without since and until',
     },
+    since: {
+      type: 'string',
+      description:
+        'Only events whose time is this one or later: ISO 8601, or a time ago such as -1h. A period leaves scheduled events alone',
+    },
+    until: { type: 'string', description: 'Only events whose time is before this one' },
     reason: { type: 'string', description: 'For readers of the events' },
     keepTags: {
       type: 'array',
@@ -95,7 +101,7 @@ export const redactBody = object(
     },
     dryRun: { type: 'boolean', description: 'Only count the events' },
   },
-  ['topics', 'match', 'reason'],
+  ['topics', 'reason'],
 )
 
 const place = object({ id: idSchema, sequence: count, time: { type: 'string' } })

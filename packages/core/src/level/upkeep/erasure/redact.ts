@@ -3,10 +3,10 @@
  * sequences and types stay, so that readers and cursors notice nothing. Each step rewrites many blocks in one
  * atomic batch, so a crash between two steps leaves some events for the next call.
  */
+import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { TopicSelector } from '../../../contract/api/read-api.js'
 import type { RedactOptions, RedactResult } from '../../../contract/api/upkeep-api.js'
 import { type CheckedRedaction, checkRedact } from '../../../contract/arguments/erasure-options.js'
-import type { CheckedQuery } from '../../../contract/arguments/event-query.js'
 import {
   type CheckedSelector,
   checkSelector,
@@ -15,18 +15,16 @@ import {
 import { isGoetheError } from '../../../contract/errors.js'
 import type { Redactor } from '../../../contract/format/redaction-mark.js'
 import type { Reader } from '../../../contract/read/reader.js'
-import type { TrimContext } from '../trim-context.js'
 import { redactedBlocksMax } from '../../tuning.js'
 import type { LetterIndex } from './letter-index.js'
 import { type EventName, redactStored } from './redact-block.js'
 import { redactorOfMatches } from '../../../contract/removal/redactors.js'
+import { type SearchContext, eventsToRedact } from './redaction-search.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
 import { RedactedTags } from '../../../contract/removal/redacted-tags.js'
 
-export interface RedactContext extends TrimContext {
-  /** Reads the matching events after an id, also dead letters. It reports damage only after the intact ones. */
-  read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
+export interface RedactContext extends SearchContext {
   letterIndex: LetterIndex
   /** See `ProjectionReports.eraseMessages`. */
   eraseMessages(topics: CheckedSelector): Promise<void>
@@ -47,10 +45,11 @@ export async function redactEvents(
   options: RedactOptions,
 ): Promise<RedactResult> {
   const checked = checkRedact(topics, options)
-  const { query, dryRun } = checked
+  const { query, period, dryRun } = checked
   if (options.keepTags === undefined) await checkOtherTags(context, topics, checked)
   // These come first: one that the log appends meanwhile is then among the stored events.
-  const mayWait = context.format.has('schedules')
+  // They have no time yet, so a period leaves them alone.
+  const mayWait = context.format.has('schedules') && query !== undefined && period === undefined
   let count = mayWait ? await redactWaiting(context, topics, query, dryRun) : 0
   const throughId = context.lastId()
   // The events with the query's own tags may have been trimmed.
@@ -61,7 +60,8 @@ export async function redactEvents(
   )
   const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
   if (dryRun) {
-    for await (const event of everywhere(0n)) if (redact(event) !== undefined) count++
+    for await (const events of eventsToRedact(context, topics, checked))
+      count += events.filter(redact).length
     return { count }
   }
   // Damage must not keep the content of the other events.
@@ -72,7 +72,9 @@ export async function redactEvents(
     damage ??= error
     return 0
   }
-  count += await redactFound(context, everywhere(0n), redact).catch(noteDamage)
+  count += await redactAll(context, eventsToRedact(context, topics, checked), redact).catch(
+    noteDamage,
+  )
   count += await redactCopies(context, redact, throughId, (afterId) =>
     redactFound(context, everywhere(afterId), redact),
   ).catch(noteDamage)
@@ -93,7 +95,7 @@ async function checkOtherTags(
   const tags = new RedactedTags(redaction.query)
   const redact = tags.watch(redactorOfMatches(topics, redaction, context.lastId(), context.now()))
   try {
-    for await (const event of context.read(checkSelector('*'), redaction.query, 0n)) redact(event)
+    for await (const events of eventsToRedact(context, topics, redaction)) events.forEach(redact)
   } catch (error) {
     // The redaction reports damage after it has done the intact events.
     if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
@@ -140,17 +142,25 @@ export async function redactInMemory(
 const untaggedPerSweep = 10_000
 
 /** Redacts the events of a reader, and resolves with the number of changed ones. */
-export async function redactFound(
+export function redactFound(
   context: RedactContext,
   reader: Reader,
+  redact: Redactor,
+): Promise<number> {
+  return redactAll(context, reader.batches(), redact)
+}
+
+async function redactAll(
+  context: RedactContext,
+  batches: AsyncIterable<readonly LogEvent[]>,
   redact: Redactor,
 ): Promise<number> {
   let count = 0
   const found: EventName[] = []
   const keptTags = new Map<bigint, readonly string[]>()
   try {
-    for await (const ranges of reader.blocks()) {
-      for (const event of ranges.flatMap((range) => range.events())) {
+    for await (const events of batches) {
+      for (const event of events) {
         const redacted = redact(event)
         if (redacted === undefined) continue
         found.push({ topic: event.topic, id: event.id })

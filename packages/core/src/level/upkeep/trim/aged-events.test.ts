@@ -51,6 +51,7 @@ test('an upgrade gives a backfill one day, also across a restart, and names its 
     expect(await countAfterRun(first)).toBe(2)
     clock.advance(dayMs - 1)
     expect(await countAfterRun(first)).toBe(2)
+    expect((await first.describe('scans')).earliestTime).toEqual(new Date(time))
     expect(await text).toMatch(/'scans' .* at 2026-01-04T00:00:00.000Z/)
   })
   expect(printed).toEqual(['GOETHE_EXPIRED_BACKFILL'])
@@ -65,11 +66,14 @@ test('an upgrade names each topic whose late events go more than a day earlier',
     EventLog.open(database, { clock, retentionIntervalMs })
   {
     await using log = await open(90 * dayMs)
-    for (const topic of ['steady', 'behind', 'delayed'])
+    for (const topic of ['steady', 'behind', 'delayed', 'between'])
       await log.setRetention(topic, { ageMs: 30 * dayMs })
     for (let day = 0; day < 30; day++, clock.advance(dayMs)) {
       await log.append('steady', 'a', { time: '-20d' })
       await log.append('delayed', 'a', { time: '-5s' })
+      // Retention redacts the second event, which stands between live ones by its id and by its time.
+      for (const time of day === 25 ? ['now', '-60h', 'now'] : ['now'])
+        await log.append('between', 'a', { time })
       if (day < 20 || day === 25) await log.append('behind', 'a', day === 25 ? { time } : {})
     }
   }
@@ -80,5 +84,5 @@ test('an upgrade names each topic whose late events go more than a day earlier',
     await using log = await open(60_000)
     await log.append('other', 'a')
   })
-  expect(printed).toEqual(['GOETHE_EXPIRED_BACKFILL', 'GOETHE_EXPIRED_BACKFILL'])
+  expect(printed).toEqual(Array(3).fill('GOETHE_EXPIRED_BACKFILL'))
 })

@@ -1,8 +1,7 @@
 /** The day for which late events stay once release 0.14 has last changed the log; see expired-backfills.ts. */
-import type { LogEvent } from '../../../contract/api/log-event.js'
+import type { ReadOptions } from '../../../contract/api/read-api.js'
 import { warnOfBackfill } from '../../../contract/removal/expired-backfills.js'
 import type { RetentionTime } from '../../../contract/removal/retention-time.js'
-import { readOfIds } from '../../../contract/time/time-source.js'
 import { isInOrder } from '../../../contract/time/time-trims.js'
 import { type UpgradeMeta, upgradeOperation } from '../../store/meta.js'
 import type { StoreOperation } from '../../store/store.js'
@@ -50,26 +49,15 @@ export class UpgradeDay {
   async warnOnce(topics: Iterable<string>, isInterrupted: () => boolean): Promise<void> {
     const upgradedAt = this.#time.recentUpgrade
     if (upgradedAt === undefined || this.#hasWarned) return
-    const { byTime, states } = this.#context()
+    const { byTime, states, readPeriod } = this.#context()
     for (const topic of topics) {
       if (isInterrupted()) return
       if (await isInOrder(byTime.lists, topic).catch(unlessDamaged)) continue
       const ageMs = (await states.load(topic)).record?.retention?.ageMs
       if (ageMs === undefined) continue
-      const eventFrom = (id: bigint) => this.#eventFrom(topic, id)
-      await warnOfBackfill(this.#log, { topic, ageMs, eventFrom }, upgradedAt)
+      const read = (options: ReadOptions) => readPeriod(topic, options)
+      await warnOfBackfill(this.#log, { topic, ageMs, read }, upgradedAt)
     }
     this.#hasWarned = true
-  }
-
-  /** Unlike the log's `read`, this works in the last run, during the closing. */
-  async #eventFrom(topic: string, low: bigint): Promise<LogEvent | undefined> {
-    const context = this.#context()
-    const step = { low, high: context.lastId() + 1n, reverse: false, limit: 1 }
-    if (low >= step.high) return undefined
-    const read = readOfIds({ type: 'topic', topic }, undefined, step)
-    for await (const [event] of context.byTime.byId.read(read).batches())
-      if (event !== undefined) return event
-    return undefined
   }
 }
