@@ -5,6 +5,7 @@
 import { runBranches } from './branches/branches.js'
 import { check } from './check.js'
 import { type DamageOptions, runDamage } from './damage/damage.js'
+import { runExpiry } from './expiry/expiry.js'
 import { judgeRead } from './history/answers.js'
 import { runBesideNeighbours } from './neighbours/neighbours.js'
 import { backfill } from './operations/appends.js'
@@ -102,6 +103,9 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
     await appendAtOnce()
     await runDamage(world, way.damageable, operations, damage)
   } else if (!without.includes('branches')) await runBranches(world)
+  // The members of a cluster have the clock of the machine, in which no day passes.
+  const mayExpire = world.hasTimes && way.members === undefined && !without.includes('expiry')
+  if (mayExpire && random.chance(0.3)) await runExpiry(world)
 }
 
 /** Sends batches with keys: with a fault, beside calls that remove nothing, and again after some keys have gone. */
@@ -236,9 +240,9 @@ async function readHistory(world: World): Promise<void> {
     judgeRead(promise, history, { topics: '*' }, await member.read('*', options).toArray(), span)
   }
   if (!world.hasTimes) return
-  const since = new Date(0)
+  const period = { since: new Date(0), expired: true }
   for (const log of [world.log, ...(way.members ?? [])]) {
-    const sorted = await log.read('*', { ...options, since }).toArray()
-    judgeRead('Events keep their time', history, { topics: '*', since }, sorted, span)
+    const sorted = await log.read('*', { ...options, ...period }).toArray()
+    judgeRead('Events keep their time', history, { topics: '*', ...period }, sorted, span)
   }
 }

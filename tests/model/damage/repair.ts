@@ -72,7 +72,9 @@ export async function repair(
   }
   if (world.hasTimes) {
     // A placeholder has no known time, and a period jumps over one that stands in a row of late events.
-    const period = (await world.log.read('*', { since: new Date(0) }).toArray()).filter(isSaved)
+    const period = (
+      await world.log.read('*', { since: new Date(0), expired: true }).toArray()
+    ).filter(isSaved)
     const sorted = saved.toSorted((one, other) => +one.time - +other.time)
     for (let at = 0; at < Math.max(period.length, sorted.length); at++) {
       const [found, right] = [period[at], sorted[at]]

@@ -9,7 +9,8 @@ import { type TimePlace, byTime, compareTime, mayBeOutOfOrder, msOf, startsOf } 
 
 export type Place = Exclude<Position, { cursor: string }>
 
-export interface Question extends Selection, Pick<ReadOptions, 'reverse' | 'limit' | 'follow'> {
+export interface Question
+  extends Selection, Pick<ReadOptions, 'reverse' | 'limit' | 'follow' | 'expired'> {
   readonly from?: Place | undefined
   readonly to?: bigint | Date | undefined
   readonly since?: bigint | Date | undefined
@@ -63,7 +64,9 @@ export function judgeRead(
     ) {
       const isDue =
         (isBefore(event.stored, span) || isProved(event)) && event.staysIn(question, span)
-      check(promiseFor(event, promise), !isDue, read, 'misses', event)
+      const isExcused =
+        isDue && isInTimeOrder(question) && !question.expired && history.mayHaveExpired(event, span)
+      check(promiseFor(event, promise), !isDue || isExcused, read, 'misses', event)
     }
   }
   check(promise, count === given.length, read, 'must not give', given[count], 'at', count)
@@ -101,8 +104,9 @@ export function judgeCount(
   selection: Selection,
   span: Span,
   surplusMax = 0,
+  mayLack: (event: StoredEvent) => boolean = () => false,
 ): void {
-  const least = events.filter((event) => event.mustBeIn(selection, span)).length
+  const least = events.filter((event) => event.mustBeIn(selection, span) && !mayLack(event)).length
   const most = events.filter((event) => event.mayBeIn(selection, span)).length + surplusMax
   const isRight = least <= count && count <= most
   check('Counts equal the events', isRight, what, selection, span, { count, least, most })

@@ -19,7 +19,7 @@ import {
 } from './scheduled-event.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from './span.js'
 import { type Content, StoredEvent, looksRedacted } from './stored-event.js'
-import { type ClockSince, expectTime, judgeTime, msOf } from './times.js'
+import { type ClockSince, expectTime, judgeTime, mayBeOutOfOrder, msOf } from './times.js'
 
 /** A call of `append` or `appendAll`. */
 export interface Append {
@@ -56,6 +56,14 @@ export interface Deletion {
   isRefused: boolean
 }
 
+/** A retention by age. Its span is the time in which the log may have it. */
+export interface Age {
+  readonly topic: string
+  readonly span: Span
+  /** No floor that it has given is later. */
+  floorMs(): number
+}
+
 export class History {
   readonly events: StoredEvent[] = []
   readonly appends: Append[] = []
@@ -65,6 +73,7 @@ export class History {
   hadRemovals = false
   readonly redactions: Change[] = []
   readonly deletions: Deletion[] = []
+  readonly ages: Age[] = []
   /** The events that the log had after the last round. */
   present: StoredEvent[] = []
   readonly #byId = new Map<bigint, StoredEvent>()
@@ -105,6 +114,13 @@ export class History {
 
   deletionsOf(topic: unknown, during: Span): Deletion[] {
     return this.deletions.filter((one) => one.topic === topic && overlap(one.span, during))
+  }
+
+  /** Whether a seek, a period or a histogram may leave an event out for its age. expiry/ checks that they must. */
+  mayHaveExpired(event: StoredEvent, call: Span): boolean {
+    const isTooOld = ({ topic, span, floorMs }: Age): boolean =>
+      topic === event.topic && overlap(span, call) && (event.timeMs ?? -Infinity) < floorMs()
+    return this.ages.some(isTooOld) && this.of(event.topic).some(mayBeOutOfOrder)
   }
 
   /** When an event was redacted together with all its copies. */

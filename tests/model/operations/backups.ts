@@ -50,10 +50,10 @@ export class Backups {
     const { bytes, span } = await this.#export(after)
     for (const log of this.#copies) {
       await log.importFrom(this.#inPieces(bytes))
-      for (const since of world.hasTimes ? [undefined, new Date(0)] : [undefined]) {
-        const events = await log.read('*', { since }).toArray()
+      for (const period of world.hasTimes ? [{}, { since: new Date(0), expired: true }] : [{}]) {
+        const events = await log.read('*', period).toArray()
         world.round.judges.push(() =>
-          judgeRead(promise, world.history, { topics: '*', since }, events, span),
+          judgeRead(promise, world.history, { topics: '*', ...period }, events, span),
         )
       }
     }

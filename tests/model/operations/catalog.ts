@@ -89,6 +89,7 @@ function judgeDescription(
   }
   const times = left.map(({ timeMs }) => timeMs)
   if (!times.every((time) => time !== undefined)) return
+  if (left.some((event) => history.mayHaveExpired(event, span))) return
   times.sort((one, other) => one - other)
   checkEqual(
     'Events keep their time',
@@ -112,13 +113,15 @@ export async function histogram(world: World): Promise<void> {
         compareTime(event, start) >= 0 && (end === undefined || compareTime(event, end) < 0)
       const events = all.filter((event) => isWithin(event, since, until))
       const total = buckets.reduce((sum, { count }) => sum + count, 0)
-      judgeCount('histogram', total, events, { topics }, span)
+      const mayLack = (event: StoredEvent): boolean => world.history.mayHaveExpired(event, span)
+      judgeCount('histogram', total, events, { topics }, span, 0, mayLack)
       const isWhole =
         !changeDuring(all, span) &&
+        !all.some(mayLack) &&
         all.every(({ removed, redacted }) => removed === never && redacted === never)
       for (const [at, { start, count, bytes }] of buckets.entries()) {
         const own = events.filter((event) => isWithin(event, start, buckets[at + 1]?.start))
-        judgeCount({ bucket: start }, count, own, { topics }, span)
+        judgeCount({ bucket: start }, count, own, { topics }, span, 0, mayLack)
         if (isWhole) checkEqual(promise, { bucket: start }, bytes, bytesOf(own, span))
       }
     },

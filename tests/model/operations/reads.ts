@@ -157,6 +157,7 @@ export async function seek(world: World): Promise<void> {
       const closer = history.events.find((event) => {
         return (
           event.mustBeIn({ topics, match }, span) &&
+          !(from instanceof Date && history.mayHaveExpired(event, span)) &&
           Math.abs(distanceOf(event)) < Math.abs(distance)
         )
       })

@@ -300,7 +300,15 @@ export class Removals {
     const own = retention === null ? [] : [retention]
     this.#retentions.set(topic, [...(this.#retentions.get(topic) ?? []), ...own])
     const set = world.begin('setRetention', { topic, retention })
+    const earlier = world.history.ages.filter((age) => age.topic === topic)
+    const ageMs = retention?.ageMs
+    // The members of a cluster have the clock of the machine.
+    const latestMs = (): number => (world.way.members ? Date.now() : msOf(world.latestTime))
+    const span = { begun: set.begun, ended: Infinity }
+    if (ageMs !== undefined)
+      world.history.ages.push({ topic, span, floorMs: () => latestMs() - ageMs + 1 })
     await world.end(set, world.log.setRetention(topic, retention))
+    for (const age of earlier) age.span.ended = Math.min(age.span.ended, set.ended)
     this.#retentions.set(topic, own)
     return { topic, retention, set }
   }
