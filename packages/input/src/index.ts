@@ -1,6 +1,9 @@
 /** Reads events from files and pipes, and appends them to any log. */
 export { namedField } from './events/attribute-fields.js'
 export { type Appended, BatchAppender } from './appending/batch-appender.js'
+export { ChangedRowError, RefusedRowError } from './appending/row-refusal.js'
+export { RowTrial } from './appending/row-trial.js'
+export { decimalMarks } from './events/written-number.js'
 export { type EventOptions, EventParser, hasFields } from './events/event-parser.js'
 export { EventSorter } from './sorting/event-sorter.js'
 export { ImportPlan } from './resuming/import-plan.js'

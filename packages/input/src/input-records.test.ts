@@ -176,6 +176,21 @@ describe('a table', () => {
   const csv: InputOptions = { format: 'csv' }
   const rows = ['{"name":"Faust","price":"1,50"}', '{"name":"Egmont","price":"02"}']
 
+  test.for([',', ';', '\t', ' ', '§'])(
+    'white space beside a quoted value keeps no marks, with the delimiter %j',
+    async (delimiter) => {
+      const space = delimiter === '\t' ? ' ' : '\t'
+      const written = (text: string): string =>
+        text.replaceAll('|', delimiter).replaceAll('_', space)
+      const input = written('a|b|c\n_"1|5"|"x\n|_""_|\ny"_|"""z"""_\r\n')
+      const row = { a: written('_1|5'), b: written('x\n|_"_|\ny_'), c: written('"z"_') }
+      for (const bytes of [1, Infinity])
+        expect(await read(input, { format: 'csv', delimiter }, bytes)).toEqual([
+          JSON.stringify(row),
+        ])
+    },
+  )
+
   test.each([
     ['commas', 'name,price\nFaust,"1,50"\nEgmont,02\n'],
     ['semicolons, as Excel writes it in Europe', '\ufeffname;price\r\nFaust;1,50\r\nEgmont;02\r\n'],

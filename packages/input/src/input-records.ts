@@ -36,6 +36,8 @@ export interface InputOptions {
   followsRecords?: boolean
   /** The names of the columns of a table without a header. */
   columns?: readonly string[]
+  /** A column that an option names. The first row with this name is the header. */
+  namedColumn?: string | undefined
   /** Gives the missing last cells of a row empty values. Default: such a row is an error. */
   allowShortRows?: boolean
   /** Takes quotation marks in a table as ordinary characters. Default: they quote values, as in CSV. */

@@ -6,6 +6,7 @@ import { silenceWarnings } from '@goethe/core/engine'
 import { checkAppend } from '@goethe/core/internal'
 import { MemoryLevel } from 'memory-level'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { runGoethe } from '../../../packages/cli/tests-support/run-goethe.js'
 import { freePorts } from '../../../packages/core/tests-support/free-ports.js'
 import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
 import { hasReleasedEngine } from '../../../packages/postgres/tests-support/released-engine.js'
@@ -34,6 +35,16 @@ async function expectRefusals(log: BasicLogApi): Promise<void> {
   for (const call of calls) await expect(call()).rejects.toMatchObject(refusal)
   expect(await log.scheduled('t')).toEqual([])
   expect(await log.append('t', timed[0]!)).toMatchObject({ firstSequence: 1 })
+}
+
+/** Imports two rows with keys, which must fail, and then without. Returns the days of the stored events. */
+async function importedDays(log: BasicLogApi, port: number): Promise<number[]> {
+  const line = `import --topic rows --time-field at --server goethe://127.0.0.1:${port}`
+  const input = '{"at":"2019-05-02"}\n{"at":"2019-05-01"}\n'
+  const { stderr } = await runGoethe(`${line} --key-field at`.split(' '), { input })
+  expect(stderr).toContain('GOETHE_FORMAT')
+  await runGoethe(line.split(' '), { input })
+  return (await log.read('rows').toArray()).map(({ time }) => time.getUTCDate())
 }
 
 /** Posts a batch with one CloudEvent for each day, and returns the receipt or the error. */
@@ -93,6 +104,12 @@ describe.skipIf(!hasLastRelease())('beside the last release', () => {
     expect(await log.describe('t')).toMatchObject({ count: 1 })
   })
 
+  test('its server still takes an import', async () => {
+    await using log = await release.EventLog.open(new MemoryLevel())
+    await using server = await release.serve(log, quiet)
+    expect(await importedDays(log, server.addresses.grpc.port)).toEqual([2, 1])
+  })
+
   test('its leader refuses them from a follower, and still takes CloudEvents', async () => {
     const { leader, follower, httpPort } = await startCluster(release, today)
     await expectRefusals(follower)
@@ -138,7 +155,7 @@ describe.skipIf(!hasLastRelease())('beside the last release', () => {
 describe.skipIf(!hasReleasedEngine)("on the last release's schema in PostgreSQL", () => {
   const database = useBareDatabase()
 
-  test('a server still takes CloudEvents', async () => {
+  test('a server still takes CloudEvents and an import', async () => {
     onTestFinished(silenceWarnings('GOETHE_OLD_SCHEMA'))
     const schema = database.newSchema()
     await database.pool.query(releasedSchemaSql(schema))
@@ -148,5 +165,6 @@ describe.skipIf(!hasReleasedEngine)("on the last release's schema in PostgreSQL"
       const receipt = await post(server.addresses.http.port, '', 'k', [3, 2])
       expect(receipt).toMatchObject({ count: 2, repeated })
     }
+    expect(await importedDays(log, server.addresses.grpc.port)).toEqual([2, 1])
   })
 })

@@ -7,17 +7,20 @@ import { warnOfLostQuotes } from '../arguments/lost-quotes.js'
 import type { Shell } from '../shell.js'
 import { conditionsAfter, tellBrokenOff } from './append-summary.js'
 import { discardBadRows, leftOutRowsOf, tellBadRowFiles } from './bad-rows-run.js'
+import { ChangedRows } from './changed-rows.js'
 import { type EventSource, nameOfInput, readEvents } from './input-events.js'
 import { RefusedRows } from './refused-rows.js'
 import { StoredRecords } from './stored-records.js'
 
-/** `leftOut` counts the bad rows, if the command has --skip-bad-rows. */
-export type AppendResult = Appended & { leftOut?: number | undefined }
+/** `leftOut` counts the bad rows, if the command has --skip-bad-rows, and `changed` those of --allow-changed. */
+export type AppendResult = Appended & { leftOut?: number | undefined; changed?: number | undefined }
 
 export async function runAppend(
   shell: Shell,
   log: EventLogApi,
-  source: EventSource & { options: ConflictOptions & { expect?: Expectation } },
+  source: EventSource & {
+    options: ConflictOptions & { expect?: Expectation; allowChanged?: true }
+  },
   command: Command,
 ): Promise<AppendResult> {
   const { options, parser } = source
@@ -25,7 +28,9 @@ export async function runAppend(
   if (path === '-' && shell.input.isTTY) {
     await shell.notes.line('Each line that you type is an event. Press Ctrl-D to finish.')
   }
-  const appender = new BatchAppender(log, { expect: options.expect, unless: conflictOf(options) })
+  const changed = new ChangedRows(shell.notes, options)
+  const conditions = { expect: options.expect, unless: conflictOf(options) }
+  const appender = new BatchAppender(log, conditions, changed.take)
   const { appended } = appender
   const refused = new RefusedRows()
   const records = new StoredRecords(
@@ -33,6 +38,7 @@ export async function runAppend(
     appended,
   )
   const leftOut = await leftOutRowsOf(shell, source, log)
+  let order: { newestFirst?: true } = {}
   try {
     await readEvents(shell, source, {
       log,
@@ -40,8 +46,9 @@ export async function runAppend(
       add: (event, place) => {
         refused.check(event, place)
         records.addEvent(leftOut?.count ?? 0)
-        return appender.add(event)
+        return appender.add(event, place)
       },
+      onNewestFirst: () => (order = { newestFirst: true }),
       onSkippedBadRow: () => records.removeSkipped(),
       onPause: (input) => {
         if (input.isPipe) appender.flush()
@@ -57,8 +64,9 @@ export async function runAppend(
     // The events before the faulty line are valid, so they are appended.
     if (!(error instanceof InputError && error.concernsAllRows)) appender.flush()
     await appender.settle()
-    const input = nameOfInput(path) + (options.sort ? ', in sorted order,' : '')
-    await tellBrokenOff(shell, appended, { error, command, passed: records.passed, input })
+    const input =
+      nameOfInput(path) + (options.sort || order.newestFirst ? ', in sorted order,' : '')
+    await tellBrokenOff(shell, appended, { error, command, passed: records.passed, input, order })
     if (appended.count === 0) await discardBadRows(leftOut, source)
     await shell.notes.lines(refused.linesOn(error))
     throw error
@@ -68,5 +76,5 @@ export async function runAppend(
   await tellBadRowFiles(shell, leftOut, command, (lines) => ({
     changes: { lines, skip: undefined, leftOut: undefined, ...conditionsAfter(appended, command) },
   }))
-  return { ...appended, leftOut: leftOut?.count }
+  return { ...appended, leftOut: leftOut?.count, changed: changed.count }
 }

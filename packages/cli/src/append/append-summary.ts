@@ -1,4 +1,3 @@
-import { stat } from 'node:fs/promises'
 import { formatCount, plural } from '@goethe/core/internal'
 import { type Appended, InputError } from '@goethe/input'
 import type { Command } from 'commander'
@@ -10,6 +9,7 @@ import { exitCodeOf } from '../output/failure.js'
 import { type FormatOptions, isJson } from '../opening/log-command.js'
 import { escapeControls } from '../output/payload.js'
 import type { Shell } from '../shell.js'
+import { isPipe } from './is-pipe.js'
 import { keepBadRowsNote } from './row-advice.js'
 import type { Passed } from './stored-records.js'
 
@@ -18,10 +18,20 @@ export async function tellAppended(
   { output }: Shell,
   appended: Appended,
   options: FormatOptions,
-  more: { skipped?: number; leftOut?: number | undefined } = {},
+  more: {
+    skipped?: number | undefined
+    leftOut?: number | undefined
+    changed?: number | undefined
+  } = {},
 ): Promise<void> {
-  if (isJson(options, output)) await output.json({ ...appendedFields(appended), ...more })
-  else await output.line(appendedLine(appended))
+  if (isJson(options, output)) return output.json({ ...appendedFields(appended), ...more })
+  const { skipped = 0, changed = 0 } = more
+  if (skipped > 0) await output.line(`${plural(skipped, 'event')} skipped: already imported`)
+  if (changed > 0)
+    await output.line(
+      `${plural(changed, 'changed row')} skipped: the log keeps the earlier version`,
+    )
+  await output.line(appendedLine(appended))
 }
 
 /** Whether the advice of an error changes the stored part of the input, so that no command continues it. */
@@ -41,11 +51,19 @@ export async function tellBrokenOff(
     command,
     passed,
     input,
-  }: { error: unknown; command: Command; passed: Passed; input: string },
+    order,
+  }: { error: unknown; command: Command; passed: Passed; input: string; order?: OptionChanges },
 ): Promise<void> {
   const { count } = appended
   const isUnknown = exitCodeOf(error) === exitCode.outcomeUnknown
   if (count === 0 && !isUnknown) return
+  if (command.getOptionValue('keyField') !== undefined) {
+    await notes.lines([
+      `${plural(count, 'event')} appended. Fix the cause, then continue with this command, which skips the stored rows:`,
+      ...commandLinesOf(command, conditionsAfter(appended, command)),
+    ])
+    return
+  }
   const stored = passed.records + count
   const sum = `${plural(count, 'event')} appended; ${input} is stored up to its event ${formatCount(stored)}`
   // A pipe that the user interrupted may produce other input the next time, so nothing can continue
@@ -62,6 +80,7 @@ export async function tellBrokenOff(
     return
   }
   const changes = {
+    ...order,
     skip: stored === 0 ? undefined : stored,
     leftOut: passed.leftOut === 0 ? undefined : passed.leftOut,
     ...conditionsAfter(appended, command),
@@ -84,11 +103,6 @@ export function conditionsAfter({ last }: Appended, command: Command): OptionCha
     ...(last && isConditional('expect') && { expect: last.lastSequence }),
     ...(last && conflictOptions.some(isConditional) && { unlessAfter: last.lastId }),
   }
-}
-
-/** Whether an input is gone once it has been read. */
-export async function isPipe(path = '-'): Promise<boolean> {
-  return path === '-' || (await stat(path).catch(() => undefined))?.isFile() === false
 }
 
 /** Describes what was appended, as JSON fields for programs. */

@@ -5,7 +5,7 @@ import type { Command } from 'commander'
 import { type OptionChanges, commandLinesOf } from '../arguments/command-line.js'
 import { escapeControls } from '../output/payload.js'
 import type { Shell } from '../shell.js'
-import { isPipe } from './append-summary.js'
+import { isPipe } from './is-pipe.js'
 import { type BadRowFile, BadRowFiles, type FileRules, checkBadRowsFile } from './bad-row-files.js'
 import type { EventSource } from './input-events.js'
 import { LeftOutRows } from './left-out-rows.js'
@@ -47,11 +47,12 @@ export async function leftOutRowsOf(
 }
 
 function fileRulesOf({ input }: Shell, { files, options }: Source): FileRules {
-  const { skip = 0, resume = false, resumeAfter } = options
+  const { skip = 0, resume = false, resumeAfter, keyField } = options
   const { fd } = input as { fd?: number }
   return {
     inputs: files.flatMap<string | number>((file) => (file === '-' ? (fd ?? []) : file)),
-    isContinued: skip > 0 || resume || resumeAfter !== undefined,
+    // With keys, the same command continues an earlier one.
+    isContinued: skip > 0 || resume || (resumeAfter ?? keyField) !== undefined,
   }
 }
 

@@ -13,6 +13,10 @@ export class DryRunSummary {
   leftOut: number | undefined
   /** How many events an earlier run has imported. */
   skipped = 0
+  /** How many of the added events the log would refuse. */
+  refused = 0
+  /** True if the log may have the keys of further events. It tells their number only by storing the others. */
+  mayHaveKeys = false
   #count = 0
   readonly #topics = new Set<string>()
   readonly #first: InputEvent[] = []
@@ -33,7 +37,8 @@ export class DryRunSummary {
     const { badRows, leftOut, skipped } = this
     return {
       dryRun: true,
-      count: this.#count,
+      count: this.#count - this.refused,
+      ...(this.mayHaveKeys && { countIsUpperBound: true }),
       topics: this.#topics.size,
       earliest: timeText(this.#earliest),
       latest: timeText(this.#latest),
@@ -49,21 +54,30 @@ export class DryRunSummary {
     const period = `, from ${timeText(this.#earliest)} to ${timeText(this.#latest)}`
     return [
       ...this.#first.map(lineOf),
-      `The command would append ${plural(this.#count, 'event')} to ${plural(this.#topics.size, 'topic')}` +
+      `The command would append ${this.mayHaveKeys ? 'at most ' : ''}${plural(this.#count - this.refused, 'event')} to ${plural(this.#topics.size, 'topic')}` +
         (this.#earliest === undefined ? '' : period),
       this.skipped > 0 && `It would skip ${plural(this.skipped, 'event')} that the log already has`,
+      this.mayHaveKeys && 'It would skip each event whose key its topic has',
       !!this.leftOut && `It would leave out ${plural(this.leftOut, 'bad row')}`,
       'This was a dry run, so nothing is stored',
     ].filter((line) => line !== false)
   }
 }
 
-function fieldsOf({ topic, time, attributes, payload }: InputEvent): object {
+function fieldsOf({ topic, time, key, attributes, payload }: InputEvent): object {
   const { type, tags, metadata } = attributes ?? {}
-  return { topic, time: timeText(time), type, tags, metadata, ...payloadFields(payload, 'auto') }
+  return {
+    topic,
+    time: timeText(time),
+    key,
+    type,
+    tags,
+    metadata,
+    ...payloadFields(payload, 'auto'),
+  }
 }
 
-function lineOf({ topic, time, attributes, payload }: InputEvent): string {
+function lineOf({ topic, time, key, attributes, payload }: InputEvent): string {
   const { type, tags = [], metadataJson } = attributes ?? {}
   const text = showPayload(payload, 'auto')
   const parts = [
@@ -73,6 +87,7 @@ function lineOf({ topic, time, attributes, payload }: InputEvent): string {
     tags.length > 0 && `[${tags.join(', ')}]`,
     text.length > shownCharactersMax ? `${text.slice(0, shownCharactersMax)}…` : text,
     metadataJson && `metadata ${metadataJson}`,
+    key && `key ${key}`,
   ]
   return escapeControls(parts.filter(Boolean).join(' '))
 }

@@ -1,14 +1,15 @@
 /** Reads and checks an input as `append` or `import` would, and stores nothing. */
 import type { EventLogApi } from '@goethe/core'
 import { plural } from '@goethe/core/internal'
-import type { ImportPlan, InputError } from '@goethe/input'
+import { type ImportPlan, type InputError, RowTrial } from '@goethe/input'
 import { type LogCommandOptions, isJson } from '../opening/log-command.js'
 import { placeOf } from '../opening/log-place.js'
 import { isVacant, withLog } from '../opening/open-log.js'
 import { databaseState } from '../opening/open-postgres.js'
-import { Failure, linesOfError } from '../output/failure.js'
+import { Failure, linesOfError, messageOf } from '../output/failure.js'
 import type { Shell } from '../shell.js'
 import { leftOutRowsOf } from './bad-rows-run.js'
+import { ChangedRows } from './changed-rows.js'
 import { DryRunSummary } from './dry-run-summary.js'
 import { type EventSource, readEvents } from './input-events.js'
 import { listedRowsMax } from './left-out-rows.js'
@@ -16,7 +17,7 @@ import { RefusedRows } from './refused-rows.js'
 import { skipAdvice } from './row-advice.js'
 import { eventBytesMaxOf } from './whole-payload.js'
 
-type Source = EventSource & { options: LogCommandOptions }
+type Source = EventSource & { options: LogCommandOptions & { allowChanged?: true } }
 
 /** An import passes `planOf`, which gets undefined if there is no log yet. */
 export async function dryRun(
@@ -53,6 +54,22 @@ async function check(
   const listed: InputError[] = []
   const leftOut = await leftOutRowsOf(shell, source, log)
   let hasSkippable = false
+  const addBadRow = (error: InputError): void => {
+    if (++summary.badRows <= listedRowsMax) listed.push(error)
+  }
+  const changed = new ChangedRows(notes, source.options)
+  let refusals = 0
+  const trial = new RowTrial(
+    log,
+    (error) => {
+      summary.refused++
+      if (changed.skips(error)) return
+      refusals++
+      addBadRow(error)
+    },
+    () => refusals <= listedRowsMax,
+  )
+  summary.mayHaveKeys = log !== undefined && source.options.keyField !== undefined
   try {
     await readEvents(shell, source, {
       title: 'Checking',
@@ -60,7 +77,7 @@ async function check(
       leftOut,
       onBadRow: (error, isSkippable) => {
         hasSkippable ||= isSkippable
-        if (++summary.badRows <= listedRowsMax) listed.push(error)
+        addBadRow(error)
       },
       add: async (event, place) => {
         const refusal = refused.check(event, place)
@@ -70,21 +87,25 @@ async function check(
           summary.skipped++
           return
         }
-        summary.add(event)
+        if (await trial.add(event, place)) summary.add(event)
+        else summary.skipped++
       },
     })
+    await trial.finish()
     await plan?.end()
     await source.parser.end()
   } finally {
     await notes.lines(linesOfBadRows(listed))
   }
+  if (trial.denial !== undefined)
+    await notes.line(`The log has not checked schemas and keys: ${messageOf(trial.denial)}`)
   summary.leftOut = leftOut?.count
   if (isJson(source.options, output)) await output.json(summary.fields)
   else await output.lines(summary.lines)
   if (summary.badRows === 0) return
   const limit = summary.badRows > listedRowsMax ? `. The first ${listedRowsMax} are listed` : ''
   throw new Failure(
-    `The input has ${plural(summary.badRows, 'bad row')}${limit}`,
+    `The input has ${refusals > listedRowsMax ? 'at least ' : ''}${plural(summary.badRows, 'bad row')}${limit}`,
     hasSkippable ? { advice: skipAdvice } : {},
   )
 }

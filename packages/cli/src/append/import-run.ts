@@ -14,13 +14,15 @@ import {
 import type { Command } from 'commander'
 import { commandLinesOf } from '../arguments/command-line.js'
 import { endingOf } from '../ending.js'
-import { type FormatOptions, isJson } from '../opening/log-command.js'
+import type { FormatOptions } from '../opening/log-command.js'
 import { exitCode } from '../output/exit-code.js'
 import { exitCodeOf } from '../output/failure.js'
 import type { Shell } from '../shell.js'
-import { isPipe, removesStoredLines, storedLinesNote, tellAppended } from './append-summary.js'
+import { removesStoredLines, storedLinesNote, tellAppended } from './append-summary.js'
 import { discardBadRows, leftOutRowsOf, tellBadRowFiles } from './bad-rows-run.js'
+import { ChangedRows } from './changed-rows.js'
 import { type EventSource, readEvents } from './input-events.js'
+import { isPipe } from './is-pipe.js'
 import { RefusedRows } from './refused-rows.js'
 import { keepBadRowsNote } from './row-advice.js'
 
@@ -53,6 +55,7 @@ export function planOf(
     add,
     allowChanged,
     hasTimeInPayload: options.timeField !== undefined && parser.storesWholeRecords,
+    storesWholeRecords: parser.storesWholeRecords,
     onNote: (note) => notes.line(note),
     // Sorted events come long after their rows were parsed.
     adviceOnOrder: () => (sort ? undefined : parser.adviceOnOrder),
@@ -65,16 +68,22 @@ export async function runImport(
   source: EventSource & { options: PlanOptions & FormatOptions },
   command: Command,
 ): Promise<void> {
-  const { output, notes } = shell
+  const { notes } = shell
   const { options, parser } = source
   const plan = planOf(shell, log, source)
-  const appender = new BatchAppender(log)
+  const hasKeys = options.keyField !== undefined
+  const changed = new ChangedRows(notes, options)
+  const appender = new BatchAppender(log, {}, changed.take)
+  // With keys, a second run of the import cannot double a row, so no append expects a sequence.
+  const add = (event: InputEvent, place: string, sequence: number): Promise<void> | undefined =>
+    appender.add(event, place, hasKeys ? undefined : sequence)
   const refused = new RefusedRows()
   const startId = options.resumeAfter ?? (options.resume ? 0n : await lastIdOf(log))
   // After a kill, nothing else would tell this import's events from the earlier ones of their topics.
-  let owesStartId = options.add === true && !options.resume && options.resumeAfter === undefined
+  let owesStartId =
+    !hasKeys && options.add === true && !options.resume && options.resumeAfter === undefined
   const leftOut = await leftOutRowsOf(shell, source, log)
-  const addLater = async (event: InputEvent, planned: Planned): Promise<void> => {
+  const addLater = async (event: InputEvent, place: string, planned: Planned): Promise<void> => {
     const sequence = await planned
     if (sequence === undefined) return
     if (owesStartId) {
@@ -83,7 +92,7 @@ export async function runImport(
       )
       owesStartId = false
     }
-    await appender.add(event, sequence)
+    await add(event, place, sequence)
   }
   try {
     await readEvents(shell, source, {
@@ -94,7 +103,7 @@ export async function runImport(
         refused.check(event, place)
         const planned = plan.expectationFor(event, place)
         const isReady = typeof planned === 'number' && !owesStartId
-        return isReady ? appender.add(event, planned) : addLater(event, planned)
+        return isReady ? add(event, place, planned) : addLater(event, place, planned)
       },
       onPause: (input) => {
         if (input.isPipe) appender.flush()
@@ -121,7 +130,10 @@ export async function runImport(
       await notes.lines([
         ...(leftOut?.count ? [keepBadRowsNote] : []),
         `${plural(count, 'event')} appended. ${verb} with this command${hasPipe ? ', and give it the same input from its start' : ''}:`,
-        ...commandLinesOf(command, isPlain ? { resume: true } : { resumeAfter: startId }),
+        ...commandLinesOf(
+          command,
+          hasKeys ? {} : isPlain ? { resume: true } : { resumeAfter: startId },
+        ),
       ])
     } else await discardBadRows(leftOut, source)
     await notes.lines(refused.linesOn(error))
@@ -136,11 +148,11 @@ export async function runImport(
   }
   await tellBadRowFiles(shell, leftOut, command, (path) => ({
     args: [path],
-    changes: correctedRows,
+    changes: hasKeys ? {} : correctedRows,
   }))
-  const { skipped } = plan
-  if (skipped > 0 && !isJson(options, output)) {
-    await output.line(`${plural(skipped, 'event')} skipped: already imported`)
-  }
-  await tellAppended(shell, appender.appended, options, { skipped, leftOut: leftOut?.count })
+  await tellAppended(shell, appender.appended, options, {
+    skipped: plan.skipped + appender.appended.skipped,
+    leftOut: leftOut?.count,
+    changed: changed.count,
+  })
 }

@@ -9,11 +9,13 @@ import {
   InputError,
   type InputEvent,
   type InputRecord,
+  RefusedRowError,
   openInput,
   recordsOf,
 } from '@goethe/input'
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
+import { backwardFilesOf } from './file-preview.js'
 import { type LeftOutRows, checkLeftOut } from './left-out-rows.js'
 import { checkPayloadSize } from './refused-rows.js'
 import { joinedRowsAdvice, largeValueAdvice, skipAdvice, withAdvice } from './row-advice.js'
@@ -39,6 +41,8 @@ export interface EventSink {
   /** Called when `add` has got all that has arrived. In a pipe, the next line may take long to come. */
   onPause?(input: { isPipe: boolean }): void
   onFirstRecord?(record: InputRecord): void
+  /** Called before a file that runs backwards is sorted, although no option asks for that. */
+  onNewestFirst?(): void
   /** The log that limits the size of events. A dry run may have none. */
   readonly log: EventLogApi | undefined
   /** With --skip-bad-rows, it gets the rows that are left out. */
@@ -70,7 +74,13 @@ export async function readEvents(
     const { files, options } = source
     const reading = { ...source, hasRecords: false }
     if (options.sort) await readSorted(shell, reading, sink)
-    else for (const file of files) await readFile(shell, file, reading, sink, options.skip)
+    else {
+      const backward = await backwardFilesOf(shell, source, sink.log)
+      for (const file of files) {
+        if (backward.has(file)) await readBackwards(shell, file, reading, sink)
+        else await readFile(shell, file, reading, sink, options.skip)
+      }
+    }
     sink.leftOut?.end()
   } catch (error) {
     // A repeated hour may be the reason why a time goes back.
@@ -111,6 +121,7 @@ async function readFile(
   const written = {
     ...options,
     needsJson: parser.needsJson,
+    namedColumn: parser.namedColumn,
     skipsLabels: skip > 0 || (leftOut !== undefined && options.timeField !== undefined),
     followsRecords: reading.hasRecords,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
@@ -147,7 +158,8 @@ async function readFile(
         }
         const event = eventOf(record)
         if (event === undefined) continue
-        if (event.time !== undefined) direction.add(event.time)
+        if (event.time !== undefined)
+          direction.add(event.time, parser.hasDoubtfulTime, record.place)
         try {
           const adding = sink.add(event, record.place)
           if (adding !== undefined) await adding
@@ -163,7 +175,24 @@ async function readFile(
   } finally {
     progress?.stop()
   }
+  // A sort has stored nothing yet.
+  if (options.sort) direction.checkRepeatedHour(options)
   await shell.notes.lines(direction.notesOn(nameOfInput(file), options))
+}
+
+async function readBackwards(
+  shell: Shell,
+  file: string,
+  reading: Reading,
+  sink: EventSink,
+): Promise<void> {
+  await shell.notes.line(`${file} has its newest row first, so the command begins at its end`)
+  sink.onNewestFirst?.()
+  const options = { ...reading.options, sort: true, newestFirst: true }
+  reading.parser.turn(true)
+  await readSorted(shell, { ...reading, files: [file], options }, sink)
+  reading.parser.turn(false)
+  reading.hasRecords = true
 }
 
 /** A time in the repeated hour depends on the rows above it, also on skipped ones. Those may be bad rows. */
@@ -230,5 +259,8 @@ function passBadRow({ onBadRow }: EventSink, error: unknown): void {
 }
 
 function isOfOneRow(error: unknown): error is InputError {
-  return error instanceof InputError && !error.concernsAllRows
+  // The log refuses a row only after later ones were read.
+  return (
+    error instanceof InputError && !error.concernsAllRows && !(error instanceof RefusedRowError)
+  )
 }

@@ -34,6 +34,8 @@ export class LeftOutRows {
   readonly #notes: Output
   readonly #refused: RefusedRows
   readonly #counts = new Map<string, number>()
+  /** The faults whose advice is printed, each with the options in it. */
+  readonly #proposals = new Set<string>()
   #goodCount = 0
 
   constructor(notes: Output, refused: RefusedRows, files: BadRowFiles | undefined) {
@@ -49,15 +51,20 @@ export class LeftOutRows {
     this.#goodCount++
   }
 
-  /** It names the first rows at once, because a pipe may never end. The first row with each fault also gets its advice. */
+  /** It names the first rows at once, because a pipe may never end. A row also gets its advice, if that has new options. */
   add(error: InputError, row: BadRow): void {
     this.files?.write(row)
     const fault = error.rowFault ?? 'another fault'
     const before = this.#counts.get(fault) ?? 0
     this.#counts.set(fault, before + 1)
-    if (++this.count <= listedRowsMax || before === 0) {
-      const advice = before === 0 ? error.advice : undefined
-      const lines = [`Left out: ${error.message}`, ...(advice ? [`          ${advice}`] : [])]
+    const isListed = ++this.count <= listedRowsMax || before === 0
+    // Advice can be slow to find, so ever fewer of the later rows are asked for it.
+    const advice = isListed || (before & (before - 1)) === 0 ? error.advice : undefined
+    const proposal = `${fault} ${advice?.match(/--[\w-]+(?: '[^']*')?/g)?.join() ?? ''}`
+    const hasNews = advice !== undefined && !this.#proposals.has(proposal)
+    if (hasNews) this.#proposals.add(proposal)
+    if (isListed || hasNews) {
+      const lines = [`Left out: ${error.message}`, ...(hasNews ? [`          ${advice}`] : [])]
       void this.#notes.lines(lines.map(escapeControls))
     }
     if (this.count === listedRowsMax + 1) {

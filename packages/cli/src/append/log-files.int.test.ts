@@ -95,7 +95,7 @@ describe('the repeated hour', () => {
 
   test('the error names the option with which the import continues', async () => {
     expect((await load(halfHours)).stderr).toMatch(
-      /goethe: Line 5 .*\n.* pass --repeated-hour order\. .*--sort\n$/,
+      /goethe: Line 5 .*\n.* pass --repeated-hour order\. .*--repeated-hour earlier\n$/,
     )
     await load(halfHours, '--resume --repeated-hour order')
     expect(await clocks()).toBe(halfHoursInUtc)
@@ -133,7 +133,7 @@ describe('the repeated hour', () => {
   ])('%s refuses a third pass', async ([rule, times, advice]) => {
     const { code, stderr } = await load(night(times!), `--repeated-hour ${rule}`)
     expect(stderr).toMatch(new RegExp(`Line 4 .* in order with the rows above.*\n.*${advice}`))
-    expect(stderr).toContain('leave out --repeated-hour')
+    expect(stderr).toContain('pass --repeated-hour earlier')
     expect(code).toBe(1)
   })
 

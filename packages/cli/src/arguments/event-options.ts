@@ -1,10 +1,10 @@
 /** The options that say how the records of an input become events. */
-import { namedField } from '@goethe/input'
+import { decimalMarks, namedField } from '@goethe/input'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { attributesHeading, withAttributeOptions } from './attribute-options.js'
 import { repeatable } from './repeatable.js'
 
-/** Adds the options for data, type, tags and metadata to a command that appends. */
+/** Adds the options for data, numbers, keys, type, tags and metadata to a command that appends. */
 export function withEventOptions(command: Command): Command {
   command
     .option(
@@ -14,6 +14,22 @@ export function withEventOptions(command: Command): Command {
     .option(
       '--data-as-text',
       'a string in --data-field is the payload itself, without quotation marks',
+    )
+    .option(
+      '--number-field <field>',
+      'field or column whose text becomes a number, or null if it is empty; repeat it for several',
+      repeatable(String),
+    )
+    .addOption(
+      new Option(
+        '--decimal-mark <mark>',
+        'decimal mark in those fields; a number with two readings, such as 1,250, needs it',
+      ).choices(decimalMarks),
+    )
+    .option(
+      '--key-field <field>',
+      'field or column that identifies a row: skip it if its topic has that key; repeat it for a key of several',
+      repeatable(String),
     )
   return withAttributeFieldOptions(withAttributeOptions(command))
 }

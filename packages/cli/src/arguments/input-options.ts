@@ -71,7 +71,8 @@ export const inputHelp = `Input:
     lines  each line is an event, without its line ending (LF or CR LF); empty lines are skipped
     json   each JSON document is an event and can span several lines. In an array of objects, such as
            a batch of CloudEvents, each object is an event. Numbers keep all their digits
-    csv    each row below the header is an event: a JSON object with text values
+    csv    each row below the header is an event: a JSON object with text values, except
+           in the columns of --number-field
     tsv    like csv, with tabs between the columns
     events JSON objects as goethe read --json and goethe export write them, with the type, tags,
            metadata, and payload or data of an event

@@ -16,7 +16,7 @@ export function withTimeOptions(command: Command): Command {
     ),
     new Option(
       '--repeated-hour <rule>',
-      'let the order of the rows tell apart the times that the clocks show twice',
+      'how to read the times that the clocks show twice',
     ).choices(repeatedHourRules),
     new Option('--sort', 'order all events by their times first'),
     new Option(
@@ -36,10 +36,13 @@ export const timeHelp = `A time is a date such as 2022-03-24 18:30, or a UNIX ti
   %F is %Y-%m-%d, and %T is %H:%M:%S
   for numbers: unix-s, unix-ms, unix-us, unix-ns, filetime (Windows) or ticks (.NET)
 Leading zeros are optional between separators. With --time-zone, a time that the clocks skip moves
-ahead. A time that they show twice means the earlier instant, unless you pass --repeated-hour:
-  order   the second pass of the hour begins where the time goes back; rows may share a time
-  series  it also begins where a time repeats; for one row per topic and time, as in hourly readings
+ahead. A time that they show twice means the earlier instant, but a file with both passes of that hour
+needs --repeated-hour:
+  order    the second pass of the hour begins where the time goes back; rows may share a time
+  series   it also begins where a time repeats; for one row per topic and time, as in hourly readings
+  earlier  each such time means the earlier instant
 
-Consumers get the events in the order of the input. With --sort, the command first reads the whole
-input, and then appends its events from the oldest to the newest. Events with the same time keep their
-order, unless you pass --newest-first. A large input goes through a temporary file.`
+Consumers get the events in the order of the input. But a file with its newest row first is stored
+oldest first, unless it comes through a pipe. With --sort, the command first reads the whole input, and
+then appends its events from the oldest to the newest. Events with the same time keep their order,
+unless you pass --newest-first. A large input goes through a temporary file.`

@@ -37,6 +37,7 @@ interface Options
   whole?: true
   expect?: Expectation
   idempotencyKey?: string
+  allowChanged?: true
 }
 
 type Source = EventSource & { options: Options }
@@ -57,6 +58,7 @@ const optionsOfLines = {
   allowShortRows: '--allow-short-rows',
   literalQuotes: '--literal-quotes',
   dataAsText: '--data-as-text',
+  decimalMark: '--decimal-mark',
   badRowsFile: '--bad-rows-file',
   skipBadRows: '--skip-bad-rows',
   leftOut: '--left-out',
@@ -95,6 +97,7 @@ export function appendCommand(shell: Shell): Command {
       ).helpGroup(conditionsHeading),
     )
     .option('--topic-field <field>', 'JSON field that holds the topic')
+    .option('--allow-changed', 'with --key-field: skip rows whose stored version has other content')
     .option(
       '--skip <count>',
       'skip this many events of the input, which are already stored; --sort applies first',
@@ -110,14 +113,18 @@ export function appendCommand(shell: Shell): Command {
       if (options.leftOut !== undefined && options.skip === undefined) {
         throw new Failure('--left-out needs --skip', { exitCode: exitCode.wrongUsage })
       }
+      if (options.allowChanged && options.keyField === undefined) {
+        throw new Failure('--allow-changed needs --key-field', { exitCode: exitCode.wrongUsage })
+      }
       const source = isWhole ? undefined : sourceOf(shell, topic, options)
       if (source && options.dryRun) return dryRun(shell, source)
       const append: Append = source
         ? (log) => runAppend(shell, log, source, command)
         : appendTogether(shell, topic, payloads, options)
       await withLog(shell, options, { create: true }, async (log) => {
-        const { leftOut, ...appended } = await append(log)
-        await tellAppended(shell, appended, options, { leftOut })
+        const { leftOut, changed, ...appended } = await append(log)
+        const skipped = options.keyField && appended.skipped
+        await tellAppended(shell, appended, options, { skipped, leftOut, changed })
       })
     })
   withInputOptions(withEventOptions(withTimeOptions(withConflictOptions(refuseTagLists(command)))))
@@ -134,7 +141,8 @@ kill, and refuses to append a row twice.
 ${timeHelp}
 
 If the command fails midway, the log has the first events of the input and no others. The command
-prints how many it appended, and how to continue with --skip.`,
+prints how many it appended, and how to continue with --skip. With --key-field, run the same command
+again: the log skips each row whose key its topic has.`,
       `Conditions are optimistic concurrency control. If one does not hold, nothing is appended and the exit
 code is 4. --expect 5 appends only if the last event of the topic is #5. With several lines, each line
 must directly follow the one before it, or it is not appended.
@@ -259,7 +267,7 @@ function appendTogether(
     const events = payloads.map((payload) => eventToAppend(payload, attributes))
     const receipt = await log.append(topic, events, conditions)
     const topics = new Set([topic])
-    return { count: receipt.count, topics, first: receipt, last: receipt }
+    return { count: receipt.count, skipped: 0, topics, first: receipt, last: receipt }
   }
 }
 
@@ -279,6 +287,7 @@ function sourceOf(shell: Shell, topic: string | undefined, options: Options): So
   checkConditions(topic, options)
   if (options.idempotencyKey !== undefined) {
     throw new Failure('--idempotency-key works with payloads, --file or --whole, not with lines', {
+      advice: 'If a field identifies each line, pass --key-field FIELD',
       exitCode: exitCode.wrongUsage,
     })
   }

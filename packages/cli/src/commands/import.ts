@@ -44,7 +44,7 @@ export function importCommand(shell: Shell): Command {
     .addOption(new Option('--allow-late').hideHelp())
     .option(
       '--allow-changed',
-      'with --resume or --resume-after: accept imported rows that their source has edited since',
+      'with --resume, --resume-after or --key-field: accept imported rows that their source has edited since',
     )
     .action(async (files: string[], options: Options) => {
       if (options.allowLate) {
@@ -53,8 +53,11 @@ export function importCommand(shell: Shell): Command {
           exitCode: exitCode.wrongUsage,
         })
       }
-      if (options.allowChanged && !options.resume && options.resumeAfter === undefined) {
-        throw new Failure('--allow-changed needs --resume or --resume-after', {
+      if (
+        options.allowChanged &&
+        (options.resume ?? options.resumeAfter ?? options.keyField) === undefined
+      ) {
+        throw new Failure('--allow-changed needs --resume or --resume-after, or --key-field', {
           exitCode: exitCode.wrongUsage,
         })
       }
@@ -92,8 +95,12 @@ rows of a file that has grown, pass --resume, which skips such rows. An import w
 A resumed import stops if a row seems to be stored in another form. If the source has edited it, pass
 --allow-changed: the log keeps its old version. If it is another event, pass --resume --add.
 
-Rows without a time are known only by their position. So they need --add if their topic has events,
-and the import stops with exit code 4 if another process appends to it.`,
+With --key-field, the log skips each row whose key its topic has, so overlapping files and interrupted
+imports need neither --resume nor --add. A row with a stored key and other content stops the import
+with exit code 4, unless you pass --allow-changed.
+
+Rows without a time and a key are known only by their position. So they need --add if their topic
+has events, and the import stops with exit code 4 if another process appends to it.`,
     ],
     examples: [
       [
@@ -107,6 +114,10 @@ and the import stops with exit code 4 if another process appends to it.`,
       [
         'goethe import orders.csv --topic orders --time-field created --time-zone Europe/Berlin --dry-run',
         'check a table with local times, and store nothing',
+      ],
+      [
+        'goethe import may.csv --topic bank --time-field Date --key-field Id --number-field Amount',
+        'import the new rows of a statement, with amounts as numbers',
       ],
       [
         'goethe import trades.csv --topic trades --time-field Date --bad-rows-file bad.csv',

@@ -1,6 +1,6 @@
 import type { ConnectFailure, ConnectFailureReason } from '@goethe/client'
 import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
-import { InputError, type InputFault } from '@goethe/input'
+import { InputError, type InputFault, RefusedRowError } from '@goethe/input'
 import { CommanderError } from 'commander'
 import { endingOf } from '../ending.js'
 import { exitCode } from './exit-code.js'
@@ -33,6 +33,7 @@ export function exitCodeOf(error: unknown): number {
   const ending = endingOf(error)
   if (ending !== undefined) return ending.exitCode
   if (error instanceof Failure) return error.exitCode
+  if (error instanceof RefusedRowError) return exitCodeOf(error.cause)
   if (error instanceof InputError) return inputExitCodes[error.fault]
   if (isGoetheError(error, 'GOETHE_CONFLICT')) return exitCode.conflict
   if (isGoetheError(error) && unknownCodes.has(error.code)) return exitCode.outcomeUnknown

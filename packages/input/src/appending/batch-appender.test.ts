@@ -12,7 +12,7 @@ test('a batch is sent once the previous one is stored, with everything that was 
   const log = new SlowLog()
   const appender = new BatchAppender(log.api)
   for (const number of [1, 2, 3]) {
-    await appender.add(event(number))
+    await appender.add(event(number), 'A line')
     appender.flush()
   }
   expect(log.batches).toEqual([['1']])
@@ -26,13 +26,13 @@ test('a batch is sent once the previous one is stored, with everything that was 
 test('nothing after a failed batch is stored', async () => {
   const log = new SlowLog()
   const appender = new BatchAppender(log.api)
-  await appender.add(event(1))
+  await appender.add(event(1), 'A line')
   appender.flush()
-  await appender.add(event(2))
+  await appender.add(event(2), 'A line')
   appender.flush()
   log.fail(new Error('no room'))
   await appender.settle()
-  await expect(appender.add(event(3))).rejects.toThrow('no room')
+  await expect(appender.add(event(3), 'A line')).rejects.toThrow('no room')
   await expect(appender.finish()).rejects.toThrow('no room')
   expect(log.batches).toEqual([['1']])
   expect(appender.appended.count).toBe(0)
@@ -41,9 +41,9 @@ test('nothing after a failed batch is stored', async () => {
 test('each batch expects the last event of the previous one', async () => {
   const log = new SlowLog()
   const appender = new BatchAppender(log.api, { expect: 'empty' })
-  await appender.add(event(1))
+  await appender.add(event(1), 'A line')
   appender.flush()
-  await appender.add(event(2))
+  await appender.add(event(2), 'A line')
   appender.flush()
   log.answer()
   await log.next()

@@ -5,17 +5,11 @@
  * events meanwhile. So, whatever fails, the log has the first events of the stream and no others,
  * and a caller that continues after them appends nothing twice.
  */
-import {
-  type AppendConditions,
-  type AppendEntry,
-  type EventLogApi,
-  type NewEvent,
-  type Receipt,
-  isGoetheError,
-} from '@goethe/core'
-import { type InputEvent, eventToAppend } from '../events/new-event.js'
-import { type ExpectedEvent, hasRivalImport } from './rival-import.js'
-import { eventTimeArgument } from '@goethe/core/internal'
+import { type AppendConditions, type EventLogApi, type Receipt, isGoetheError } from '@goethe/core'
+import type { InputEvent } from '../events/new-event.js'
+import { type BatchRow, entriesOf, expectingRowsOf } from './batch.js'
+import { hasRivalImport } from './rival-import.js'
+import { type RefusedRowError, isRowRefusal, refusalOf } from './row-refusal.js'
 
 /** The largest number of events and bytes in a batch. A single event may be larger. */
 const batchEventsMax = 4000
@@ -24,6 +18,8 @@ const batchBytesMax = 1024 * 1024
 /** What was appended. */
 export interface Appended {
   count: number
+  /** How many events the log has skipped, because it had their keys. */
+  skipped: number
   topics: Set<string>
   first: Receipt | undefined
   last: Receipt | undefined
@@ -31,14 +27,13 @@ export interface Appended {
 
 type Log = Pick<EventLogApi, 'appendAll' | 'read'>
 
-type Entry = AppendEntry & { payloads: (Uint8Array | NewEvent)[] }
-
 /** Conditions for a stream of events. */
 type StreamConditions = Pick<AppendConditions, 'expect' | 'unless'>
 
 export class BatchAppender {
   readonly appended: Appended = {
     count: 0,
+    skipped: 0,
     topics: new Set(),
     first: undefined,
     last: undefined,
@@ -49,12 +44,12 @@ export class BatchAppender {
   /** Whether to send the collected events as soon as no batch is being appended. */
   #isDue = false
   #failure: { error: unknown } | undefined
-  #entries: Entry[] = []
-  /** The first event of each topic in the current batch, if it has an expectation. */
-  #expected = new Map<string, ExpectedEvent>()
+  readonly #onRefused: (error: RefusedRowError) => void
+  #rows: BatchRow[] = []
   /** Whether other programs append to the topics. Events with a time then expect nothing, or they might never get in. */
   #sharesTopics = false
-  #events = 0
+  /** Release 0.14 and its schema in PostgreSQL take only one time for each entry. */
+  #isTimeOfEntry = false
   #bytes = 0
   /** The conditions of the next batch. */
   #conditions: StreamConditions
@@ -62,8 +57,18 @@ export class BatchAppender {
   /**
    * The conditions apply to the first event. Each later event is appended only if `expect` and
    * `unless` still hold, apart from the events of this stream before it.
+   *
+   * `onRefused` gets each row that a schema or its key keeps out, after the rows before it are stored. Unless it
+   * throws, the stream goes on. Default: it throws.
    */
-  constructor(log: Log, conditions: StreamConditions = {}) {
+  constructor(
+    log: Log,
+    conditions: StreamConditions = {},
+    onRefused = (error: RefusedRowError): void => {
+      throw error
+    },
+  ) {
+    this.#onRefused = onRefused
     this.#log = log
     this.#conditions = conditions
   }
@@ -72,30 +77,16 @@ export class BatchAppender {
    * Adds an event to the current batch. Returns a promise if the batch is full, or if an append has failed. `sequence`
    * is the one that the topic should have before the event. With it, a second run of the same stream stops this one.
    */
-  add(input: InputEvent, sequence?: number): Promise<void> | undefined {
+  add(event: InputEvent, place: string, sequence?: number): Promise<void> | undefined {
     if (this.#failure !== undefined) return Promise.reject(this.#failure.error as Error)
-    if (this.#events >= batchEventsMax || this.#bytes >= batchBytesMax) {
+    if (this.#rows.length >= batchEventsMax || this.#bytes >= batchBytesMax) {
       return this.settle().then(() => {
         this.flush()
-        return this.add(input, sequence)
+        return this.add(event, place, sequence)
       })
     }
-    const { topic, payload, attributes, time, keepRecords } = input
-    const event = eventToAppend(payload, attributes)
-    const last = time === undefined ? this.#entries.at(-1) : undefined
-    if (last?.topic === topic && last.time === undefined) last.payloads.push(event)
-    else {
-      const expect = this.#firstOf(input, sequence)
-      this.#entries.push({
-        topic,
-        payloads: [event],
-        time: time && eventTimeArgument(time),
-        keepRecords,
-        expect,
-      })
-    }
-    this.#events++
-    this.#bytes += payload.length + (attributes?.size ?? 0)
+    this.#rows.push({ event, place, sequence })
+    this.#bytes += event.payload.length + (event.attributes?.size ?? 0)
     return undefined
   }
 
@@ -120,63 +111,68 @@ export class BatchAppender {
 
   #sendGathered(): void {
     this.#isDue = false
-    if (this.#failure !== undefined || this.#entries.length === 0) return
-    const entries = this.#entries
-    const expected = this.#expected
-    this.#entries = []
-    this.#expected = new Map()
-    this.#events = 0
+    if (this.#failure !== undefined || this.#rows.length === 0) return
+    const rows = this.#rows
+    this.#rows = []
     this.#bytes = 0
+    this.#inFlight = this.#send(rows)
+      .catch((error: unknown) => void (this.#failure ??= { error }))
+      .finally(() => {
+        this.#inFlight = undefined
+        if (this.#isDue) this.#sendGathered()
+      })
+  }
+
+  /** The log does not say which row it refuses, so halves of the batch find it. */
+  async #send(rows: readonly BatchRow[]): Promise<void> {
+    try {
+      this.#count(rows, await this.#append(rows))
+    } catch (error) {
+      if (!isRowRefusal(error, rows)) throw error
+      if (rows.length === 1) return this.#onRefused(refusalOf(rows[0]!, error))
+      await this.#send(rows.slice(0, rows.length >> 1))
+      await this.#send(rows.slice(rows.length >> 1))
+    }
+  }
+
+  async #append(rows: readonly BatchRow[]): Promise<Receipt[]> {
+    const expecting = expectingRowsOf(rows).filter(
+      ({ event }) => !this.#sharesTopics || event.time === undefined,
+    )
+    const entries = entriesOf(rows, expecting, this.#isTimeOfEntry)
     // With conditions, all events have one topic and no times, so a batch is a single append.
     const { expect, unless } = this.#conditions
     if (expect !== undefined) entries[0]!.expect = expect
     if (unless !== undefined) entries[0]!.unless = unless
-    this.#inFlight = this.#send(entries, expected).finally(() => {
-      this.#inFlight = undefined
-      if (this.#isDue) this.#sendGathered()
-    })
-  }
-
-  async #send(entries: Entry[], expected: ReadonlyMap<string, ExpectedEvent>): Promise<void> {
     try {
-      const receipts = await this.#append(entries).catch(async (error: unknown) => {
-        const mayShare = expected.size > 0 && isGoetheError(error, 'GOETHE_CONFLICT')
-        if (!mayShare || this.#sharesTopics || (await hasRivalImport(this.#log, expected.values())))
-          throw error
-        this.#sharesTopics = true
-        return this.#append(entries)
-      })
-      this.#count(receipts)
-      this.#conditions = conditionsAfter(this.#conditions, receipts.at(-1)!)
+      return await this.#log.appendAll(entries)
     } catch (error) {
-      this.#failure ??= { error }
+      if (isGoetheError(error, 'GOETHE_FORMAT') && !this.#isTimeOfEntry) {
+        this.#isTimeOfEntry = true
+        return this.#append(rows)
+      }
+      const mayShare = expecting.length > 0 && isGoetheError(error, 'GOETHE_CONFLICT')
+      if (!mayShare || this.#sharesTopics || (await hasRivalImport(this.#log, expecting)))
+        throw error
+      this.#sharesTopics = true
+      return this.#append(rows)
     }
   }
 
-  #append(entries: Entry[]): Promise<Receipt[]> {
-    if (this.#sharesTopics)
-      for (const entry of entries) if (entry.time !== undefined) entry.expect = undefined
-    return this.#log.appendAll(entries)
-  }
-
-  /**
-   * An atomic append compares all expectations with the state before it, so only the first event of
-   * a topic may have one.
-   */
-  #firstOf(event: InputEvent, sequence: number | undefined): number | undefined {
-    if (sequence === undefined || this.#expected.has(event.topic)) return undefined
-    this.#expected.set(event.topic, { event, sequence })
-    return sequence
-  }
-
-  #count(receipts: readonly Receipt[]): void {
+  #count(rows: readonly BatchRow[], receipts: readonly Receipt[]): void {
     const { appended } = this
-    for (const { topic, count } of receipts) {
-      appended.count += count
-      appended.topics.add(topic)
+    const before = appended.count
+    for (const receipt of receipts) {
+      if (receipt.count === 0) continue
+      appended.count += receipt.count
+      appended.topics.add(receipt.topic)
+      appended.first ??= receipt
+      appended.last = receipt
     }
-    appended.first ??= receipts[0]
-    appended.last = receipts.at(-1)
+    appended.skipped += rows.length - (appended.count - before)
+    // The log checks no condition for a batch without new events.
+    if (appended.count > before)
+      this.#conditions = conditionsAfter(this.#conditions, appended.last!)
   }
 }
 

@@ -1,12 +1,6 @@
 import type { EventLogApi } from '@goethe/core'
-import type { InputEvent } from '../events/new-event.js'
 import { hasSameContent, millisecondOf } from '../events/row-content.js'
-
-/** The first event of a topic in a batch, and the sequence that the topic should have before it. */
-export interface ExpectedEvent {
-  readonly event: InputEvent
-  readonly sequence: number
-}
+import type { BatchRow } from './batch.js'
 
 /**
  * Tells why a batch has not found its topics as it expected. Returns false if other programs have appended their own
@@ -15,11 +9,11 @@ export interface ExpectedEvent {
  */
 export async function hasRivalImport(
   log: Pick<EventLogApi, 'read'>,
-  expected: Iterable<ExpectedEvent>,
+  expected: readonly BatchRow[],
 ): Promise<boolean> {
   let hasOtherEvents = false
   for (const { event, sequence } of expected) {
-    const reader = log.read(event.topic, { from: sequence + 1, consistency: 'linearizable' })
+    const reader = log.read(event.topic, { from: sequence! + 1, consistency: 'linearizable' })
     for await (const stored of reader) {
       if (event.time === undefined) return true
       if (stored.time.getTime() === millisecondOf(event.time) && hasSameContent(event, stored))

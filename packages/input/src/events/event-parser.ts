@@ -12,12 +12,15 @@ import { exportedRecordParser, noteOfWrittenEvent, writtenEventParser } from './
 import { InputError } from '../input-error.js'
 import { checkJsonDepth } from '../json/json-depth.js'
 import { repeatedHourRules } from '../times/local-times.js'
+import { NumberFields, type NumberOptions } from './number-fields.js'
 import { bytesEncoding } from '../bytes/utf8-text.js'
 
 /** Options that say what the records of an input mean. */
-export interface EventOptions extends InputOptions, AttributeFieldOptions, TimeOptions {
+export interface EventOptions
+  extends InputOptions, AttributeFieldOptions, NumberOptions, TimeOptions {
   topicField?: string
   timeField?: string
+  keyField?: string[]
   /** The events will be sorted, so they must have times. */
   sort?: boolean
   /** A string in `dataField` is the payload itself. Default: the payload is its JSON, with quotation marks. */
@@ -26,8 +29,9 @@ export interface EventOptions extends InputOptions, AttributeFieldOptions, TimeO
 
 /** Whether an option names a field of the input. */
 export function hasFields(options: EventOptions): boolean {
-  const { topicField, timeField, dataField } = options
-  return (topicField ?? timeField ?? dataField) !== undefined || hasAttributeFields(options)
+  const { topicField, timeField, dataField, keyField, numberField } = options
+  const field = topicField ?? timeField ?? dataField ?? keyField ?? numberField
+  return field !== undefined || hasAttributeFields(options)
 }
 
 export interface ParserContext {
@@ -46,12 +50,20 @@ export class EventParser {
   readonly needsJson: boolean
   /** True if each record becomes a payload as it is. */
   readonly storesWholeRecords: boolean = false
+  /** A column that an option names, and so a table's header has. */
+  readonly namedColumn: string | undefined
   readonly #fields: AttributeFields | undefined
+  readonly #numbers: NumberFields | undefined
   readonly #times: FieldTimes
   readonly #onNote: OnNote
+  readonly #options: EventOptions
+  readonly #context: ParserContext
 
   /** Throws for options that contradict each other. */
-  constructor(options: EventOptions, { topic, isImport, attributes, onNote }: ParserContext) {
+  constructor(options: EventOptions, context: ParserContext) {
+    const { topic, isImport, attributes, onNote } = context
+    this.#options = options
+    this.#context = context
     this.#onNote = onNote
     this.needsJson = options.format === 'events' || hasFields(options) || topic === undefined
     const times = new FieldTimes((time) => void onNote(earlyTimeNote(time)), options)
@@ -74,6 +86,15 @@ export class EventParser {
     checkTopic(topic ?? topicField)
     if (timeField === undefined) checkNoSort(options, 'Pass --time-field FIELD')
     this.#fields = hasAttributeFields(options) ? new AttributeFields(options) : undefined
+    this.#numbers = options.numberField && new NumberFields(options)
+    this.namedColumn = [
+      timeField?.split(',')[0]!.trim(),
+      options.keyField?.[0],
+      options.numberField?.[0],
+      dataField,
+      topic === undefined ? topicField : undefined,
+      this.#fields?.paths[0],
+    ].find((name) => name !== undefined)
     let hasQuotedJson = false
     let hasUnnumberedTopic = false
     const parse = recordParser({
@@ -81,6 +102,8 @@ export class EventParser {
       topicField,
       timeField,
       times,
+      keyFields: options.keyField,
+      numbers: this.#numbers,
       dataField,
       dataAsText: options.dataAsText,
       onQuotedJson: (place) => {
@@ -107,10 +130,26 @@ export class EventParser {
     }
   }
 
+  /** Returns a parser for a first look at a file. It gives no notes, and does not go by the order of the rows. */
+  forPreview(): EventParser {
+    const { repeatedHour: _, ...options } = this.#options
+    return new EventParser(options, { ...this.#context, onNote: async () => {} })
+  }
+
   /** Says what to do if the last event lies before the previous one only because of a change of the clocks. */
   get adviceOnOrder(): string | undefined {
     if (!this.#times.hasGoneBack) return undefined
-    return 'The clocks show this hour twice. If the row belongs to its second pass, pass --repeated-hour order. If each such time means the first pass, pass --sort'
+    return 'The clocks show this hour twice. If the row belongs to its second pass, pass --repeated-hour order. If each such time means the first pass, pass --repeated-hour earlier'
+  }
+
+  /** Whether the clocks show the time of the last event twice, and no option says which instant it means. */
+  get hasDoubtfulTime(): boolean {
+    return this.#times.isDoubtful
+  }
+
+  /** Says whether the rows from here on run backwards. */
+  turn(newestFirst: boolean): void {
+    this.#times.turn(newestFirst)
   }
 
   /** Reports the local times that fell into a change of the clocks. Call it instead of `end` if the input fails. */
@@ -126,6 +165,8 @@ export class EventParser {
         `No event has the field '${field}', so no event got a tag or metadata from it`,
       )
     }
+    for (const field of this.#numbers?.unseen ?? [])
+      await this.#onNote(`No event has the field '${field}' of --number-field`)
     for (const column of this.#fields?.takenAsText ?? []) {
       await this.#onNote(
         `The column '${column}' has lists or objects, which became text. To keep them as JSON, pass --data-field`,
@@ -152,6 +193,12 @@ function checkFieldsExist(options: EventOptions, isImport: boolean): void {
   if (!hasTimes && (options.timeFormat ?? options.timeZone) !== undefined) {
     throw new InputError('--time-format and --time-zone need the field that holds the times', {
       advice: 'Pass --time-field FIELD',
+      fault: 'options',
+    })
+  }
+  if (options.decimalMark !== undefined && options.numberField === undefined) {
+    throw new InputError('--decimal-mark needs the fields that hold numbers', {
+      advice: 'Pass --number-field FIELD',
       fault: 'options',
     })
   }

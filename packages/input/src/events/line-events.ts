@@ -1,13 +1,11 @@
 import { escapeTopic } from '@goethe/core'
 import type { EventAttributes } from '@goethe/core/internal'
 import { compactJson } from '@goethe/protocol/text'
-import { withArrayAdvice } from './array-advice.js'
 import type { FieldTimes } from '../times/field-time.js'
 import type { AttributeFields } from './attribute-fields.js'
 import type { InputRecord } from '../records/input-record.js'
 import {
   type JsonObject,
-  adviceOnFields,
   describeField,
   fieldOf,
   jsonObjectOf,
@@ -19,6 +17,9 @@ import { type InputEvent, joinedAttributes } from './new-event.js'
 import { NumberedColumns } from './numbered-columns.js'
 import { jsonOfCell, withCellValues } from './cell-values.js'
 import { InputError } from '../input-error.js'
+import { keyOf } from './key-fields.js'
+import type { NumberFields } from './number-fields.js'
+import { wrongField } from './wrong-field.js'
 
 /** How records become events. */
 interface RecordFormat {
@@ -29,6 +30,9 @@ interface RecordFormat {
   /** The JSON field that holds the time of a record, or two with its date and its time of day: 'day,clock'. */
   timeField?: string | undefined
   times: FieldTimes
+  /** The JSON fields that together tell a record from all others of its topic. */
+  keyFields?: readonly string[] | undefined
+  numbers?: NumberFields | undefined
   /** The JSON field that holds the payload. Default: the whole record. */
   dataField?: string | undefined
   /** Whether a string in that field is the payload itself. */
@@ -49,16 +53,19 @@ export type RecordParser = (record: InputRecord) => InputEvent
 /** Parses records whose fields set the topic, the time, the payload, and the type, tags and metadata. */
 export function recordParser(format: RecordFormat): RecordParser {
   const { topic, topicField, timeField, times, dataField, attributes, fields } = format
+  const { keyFields, numbers } = format
   const timeFields = timeField?.split(',').map((field) => field.trim())
   // With a fallback, a table may lack the column of the topic, so no other column may take its place.
   const [needed, optional] = topic === undefined ? [topicField] : [undefined, topicField]
-  const paths = [needed, timeFields, dataField, fields?.paths].flatMap((path) => path ?? [])
+  const paths = [needed, timeFields, dataField, keyFields, fields?.paths].flatMap(
+    (path) => path ?? [],
+  )
   const numbered = new NumberedColumns(paths)
   const numberedTopic = new NumberedColumns(optional === undefined ? [] : [optional])
   const topicOfText = rememberingLast(escapeTopic)
   return (record) => {
     const { payload, place } = record
-    if ((topicField ?? timeField ?? dataField ?? fields) === undefined) {
+    if ((topicField ?? timeField ?? dataField ?? fields ?? keyFields ?? numbers) === undefined) {
       return { topic: topic!, payload, attributes, time: undefined }
     }
     const parsed = jsonObjectOf(record)
@@ -68,21 +75,27 @@ export function recordParser(format: RecordFormat): RecordParser {
     const json = hasCellValues ? withCellValues(plain, fields?.tagPaths ?? []) : plain
     // As text, a cell stays unchanged even if it holds JSON.
     const data = format.dataAsText && Object.hasOwn(plain.value, dataField!) ? plain : json
+    // The topic, the time and the key come from the text as it is written.
+    const withNumbers = (written: JsonObject): JsonObject =>
+      numbers?.inFields(written, record) ?? written
     const ownTopic =
       topicField === undefined ? topic! : topicOf(json, topicField, topic, record, topicOfText)
     return {
       topic: ownTopic,
       payload:
-        dataField === undefined ? payload : Buffer.from(dataOf(data, dataField, record, format)),
+        dataField === undefined
+          ? (numbers?.inPayload(parsed, record) ?? payload)
+          : Buffer.from(dataOf(withNumbers(data), dataField, record, format)),
       attributes:
         fields === undefined
           ? attributes
           : joinedAttributes(
-              fields.attributesOf(json, record, attributes?.type),
+              fields.attributesOf(withNumbers(json), record, attributes?.type),
               attributes,
               place,
             ),
       time: timeField === undefined ? undefined : timeOf(json, timeField, times, record, ownTopic),
+      key: keyFields && keyOf(json, keyFields, record),
     }
   }
 }
@@ -166,21 +179,4 @@ function joinedFields(json: JsonObject, fields: string, record: InputRecord): st
     throw wrongField(json, field, record, fault, noTime)
   })
   return parts.join(' ')
-}
-
-function wrongField(
-  json: JsonObject,
-  field: string,
-  record: InputRecord,
-  fault: string,
-  rowFault: string,
-): InputError {
-  const isMissing = !Object.hasOwn(json.value, namesOfPath(json, field)[0]!)
-  const advice = isMissing ? adviceOnFields(json, record) : 'Correct or remove the row'
-  const mayHoldEvents = !record.isRow && fieldOf(json, field) === undefined
-  return new InputError(`${record.place} has ${fault}`, {
-    advice: mayHoldEvents ? () => withArrayAdvice(advice, json, field) : advice,
-    concernsAllRows: isMissing && record.isRow === true,
-    rowFault,
-  })
 }

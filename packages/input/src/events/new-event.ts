@@ -14,6 +14,8 @@ export interface InputEvent {
   attributes?: EventAttributes | undefined
   /** UNIX nanoseconds. Undefined means the time at which the log receives the event. */
   time: bigint | undefined
+  /** The log skips the event if its topic has one with this key. */
+  key?: string | undefined
   /** True for an event of an export that is or has a record of the log. */
   keepRecords?: true | undefined
 }

@@ -24,6 +24,12 @@ export function digestOf(timeMs: number, content: Content): number {
   return parseInt(hash('sha1', bytes).slice(0, 13), 16)
 }
 
+/** Like `digestOf`, for what the log compares if two events have the same key. */
+export function digestOfKeyed({ payload, attributes }: Content): number {
+  const labels = JSON.stringify([attributes?.type, attributes?.tags.toSorted() ?? []])
+  return digestOf(0, { payload: Buffer.concat([Buffer.from(labels), payload]) })
+}
+
 /** The order of the members of the metadata does not count. */
 function attributesText({ attributes }: Content): string {
   const { type, tags = [], metadata } = attributes ?? {}

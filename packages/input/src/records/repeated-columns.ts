@@ -41,6 +41,11 @@ export class RepeatedColumns {
     )
   }
 
+  /** Returns the name under which a row stores the column that an option names. */
+  storedNameOf(name: string): string {
+    return this.#choices.entries().find(([, [first]]) => first === name)?.[0] ?? name
+  }
+
   /** Throws if the path of a field begins with a repeated name. */
   refuseAmbiguous(path: string): void {
     for (const [name, choices] of this.#choices) {

@@ -10,6 +10,7 @@ import type { InputEvent } from '../events/new-event.js'
 import { millisecondOf } from '../events/row-content.js'
 import { refusingRepeats } from './repeated-rows.js'
 import { StoredRows } from './stored-rows.js'
+import { refusingUnkeyed } from './unkeyed-rows.js'
 import { mayBeTrimmed, resumeAdvice, trimError } from './trimmed-rows.js'
 import { timeMin } from '@goethe/core/internal'
 
@@ -20,6 +21,8 @@ interface ImportPlanOptions extends ComparisonOptions {
   resumeAfter?: bigint | undefined
   /** The existing events come from elsewhere. With `resume`, only a row that equals an event is skipped. */
   add: boolean
+  /** Whether each payload is its whole row. */
+  storesWholeRecords?: boolean | undefined
   /** Gets a note about a result that the user may not intend, before the next event is appended. */
   onNote?: (note: string) => Promise<void>
   /** Returns advice if the time of the last event goes back only because the clocks have changed. */
@@ -104,7 +107,10 @@ export class ImportPlan {
 
   async #testFor(stored: TopicDescription, first: InputEvent): Promise<RowTest | undefined> {
     const log = this.#log!
-    const { resume, resumeAfter, add } = this.#options
+    const { resume, resumeAfter, add, storesWholeRecords } = this.#options
+    // The log itself skips the rows whose keys it has.
+    if (first.key !== undefined)
+      return storesWholeRecords && !add ? refusingUnkeyed(log, stored) : undefined
     const hasTime = first.time !== undefined
     if (!resume && (resumeAfter === undefined || stored.last.id <= resumeAfter)) {
       if (add) return undefined

@@ -15,6 +15,7 @@ type Fields = [
   topic: string,
   place: string,
   keepRecords: boolean,
+  key: string | null,
   attributes: [type: string | null, tags: readonly string[], metadataJson: string | null] | null,
 ]
 
@@ -25,11 +26,12 @@ const payloadOffsetAt = 16
 export const headerBytes = 20
 
 export function encodeRecord(time: bigint, { event, place }: PlacedEvent): Buffer {
-  const { topic, payload, attributes, keepRecords = false } = event
+  const { topic, payload, attributes, keepRecords = false, key = null } = event
   const json = JSON.stringify([
     topic,
     place,
     keepRecords,
+    key,
     attributes ? [attributes.type ?? null, attributes.tags, attributes.metadataJson ?? null] : null,
   ] satisfies Fields)
   const payloadAt = headerBytes + Buffer.byteLength(json)
@@ -54,13 +56,14 @@ export function sizeOfRecord(header: Buffer): number {
 export function decodeRecord(record: Buffer): PlacedEvent {
   const payloadAt = record.readUInt32LE(payloadOffsetAt)
   const json = record.toString('utf8', headerBytes, payloadAt)
-  const [topic, place, keepRecords, attributes] = JSON.parse(json) as Fields
+  const [topic, place, keepRecords, key, attributes] = JSON.parse(json) as Fields
   const [type, tags, metadataJson] = attributes ?? []
   const event: InputEvent = {
     topic,
     payload: record.subarray(payloadAt),
     attributes: tags && new EventAttributes(type ?? undefined, tags, metadataJson ?? undefined),
     time: timeOfRecord(record),
+    key: key ?? undefined,
     keepRecords: keepRecords || undefined,
   }
   return { event, place }

@@ -26,7 +26,8 @@ export class StrayQuotes {
     for (const value of record) {
       if (!value.includes('\n') && !value.includes(lineEnd)) continue
       const lastLine = line + value.split(lineEnd).length - 1
-      const quoted = `"${value.replaceAll('"', '""')}"`
+      // White space beside the marks is a part of the value.
+      const quoted = value.trim().replaceAll('"', '""')
       at = raw.indexOf(quoted, at)
       if (at === -1) {
         throw new InputError(
@@ -50,7 +51,7 @@ export class StrayQuotes {
       throw new InputError(`Line ${line} of ${this.#name} ${fault}`, { advice: this.#advice })
     }
     if (lines.length > 1 || lines[0]!.length !== columns) return
-    if (lines[0]!.some((cell) => /^"[^"]+"$/.test(cell))) this.#quotedLine ??= line
+    if (lines[0]!.some((cell) => /^\s*"[^"]+"\s*$/.test(cell))) this.#quotedLine ??= line
     if (lines[0]!.some((cell) => /^\s*[^\s"][^"]*"/.test(cell))) this.#bareLine ??= line
     if (this.#quotedLine === undefined || this.#bareLine === undefined) return
     throw new InputError(

@@ -6,6 +6,7 @@ import { type LookedAhead, lookAhead, withoutFirst } from '../bytes/look-ahead.j
 import { type TableShape, obviousDelimiterOf, shapeOfTable } from './table-delimiter.js'
 import { delimiterAdvice, delimiterOption, skipAdvice } from './table-advice.js'
 import { isAlwaysHeader } from './table-header.js'
+import { type Preamble, preambleOf } from './named-header.js'
 import type { Row } from './table-rows.js'
 import {
   completeRowsOf,
@@ -24,6 +25,8 @@ export interface LayoutOptions {
   isTsvByName?: boolean
   /** The names of the columns, if the table has no header. */
   columns?: readonly string[] | undefined
+  /** A column that an option names. */
+  namedColumn?: string | undefined
   /** How many lines the caller has removed. If it is defined, no further title or comment precedes the table. */
   skipLines?: number | undefined
   /** The prefixes of the lines to leave out. */
@@ -61,9 +64,52 @@ export async function layoutOf(
   name: string,
   options: LayoutOptions,
 ): Promise<TableLayout> {
-  const { columns, skipLines, comment = [], literalQuotes } = options
+  const { columns, skipLines, comment = [], namedColumn } = options
   // Many comments would fill the sample.
   const table = comment.length > 0 ? withoutComments(source, comment, { isTable: true }) : source
+  if (namedColumn === undefined || (columns ?? skipLines) !== undefined)
+    return detectedLayoutOf(table, name, options)
+  const { start, all, preamble } = await readPreamble(table, name, namedColumn, options)
+  const { delimiter, bytesBefore } = namedDelimiterOf(String(start), options)
+  const skipped = String(start.subarray(bytesBefore, preamble?.bytes ?? 0))
+  if (preamble === undefined || isBlank(skipped)) return detectedLayoutOf(all, name, options)
+  const { lines, bytes } = preamble
+  await options.onNote(
+    `Line ${lines + 1} of ${name} is the header, because it has the column '${namedColumn}'. The text above it is skipped: ${JSON.stringify(skipped.trim().slice(0, 60))}`,
+  )
+  const rest = withoutFirst(bytes, all)
+  return detectedLayoutOf(rest, name, { ...options, delimiter, skipLines: lines })
+}
+
+async function readPreamble(
+  source: AsyncIterable<Uint8Array>,
+  name: string,
+  column: string,
+  options: LayoutOptions,
+): Promise<LookedAhead & { preamble: Preamble | undefined }> {
+  const find = (text: string): Preamble | undefined => {
+    const { delimiter } = namedDelimiterOf(text, options)
+    return preambleOf(text, column, delimiter === undefined ? delimiters : [delimiter], options)
+  }
+  let timer: NodeJS.Timeout | undefined
+  try {
+    const looked = await lookAhead(source, (start) => {
+      const note = `The command waits for a header with the column '${column}' in ${name}`
+      timer ??= setTimeout(() => void options.onNote(note), patienceMs)
+      return start.length >= sampleBytesMax || find(String(start)) !== undefined
+    })
+    return { ...looked, preamble: find(String(looked.start) + (looked.isWhole ? '\n' : '')) }
+  } finally {
+    clearTimeout(timer)
+  }
+}
+
+async function detectedLayoutOf(
+  table: AsyncIterable<Uint8Array>,
+  name: string,
+  options: LayoutOptions,
+): Promise<TableLayout> {
+  const { columns, skipLines, comment = [], literalQuotes } = options
   const { start, all, isWhole, parsed } = await readSample(table, name, options)
   const { delimiter, bytesBefore, text, rows } = parsed
   if (options.allowShortRows && delimiter === undefined) {
@@ -156,12 +202,18 @@ function waitingNote(name: string, delimiter: string | undefined): string {
   return `The command waits for ${sampleRows + 1} lines of ${name} to detect its ${unknown}. To append each row at once, pass ${option}`
 }
 
-/** Excel reads the delimiter from a first line such as `sep=;`. */
 function startOf(start: Uint8Array, options: LayoutOptions): Start {
-  const all = String(start)
-  const [first = '', named] = /^sep=(.)(?:\1*|[,;|\t ]*)(?:\r{0,2}\n|\r|$)/i.exec(all) ?? []
-  const text = all.slice(first.length)
-  const delimiter = options.delimiter ?? named
+  const { delimiter, bytesBefore } = namedDelimiterOf(String(start), options)
+  const text = String(start.subarray(bytesBefore))
   const rows = completeRowsOf(text, delimiter === undefined ? delimiters : [delimiter], options)
-  return { delimiter, bytesBefore: Buffer.byteLength(first), text, rows }
+  return { delimiter, bytesBefore, text, rows }
+}
+
+/** Excel reads the delimiter from a first line such as `sep=;`. */
+function namedDelimiterOf(
+  text: string,
+  options: LayoutOptions,
+): Pick<Start, 'delimiter' | 'bytesBefore'> {
+  const [first = '', named] = /^sep=(.)(?:\1*|[,;|\t ]*)(?:\r{0,2}\n|\r|$)/i.exec(text) ?? []
+  return { delimiter: options.delimiter ?? named, bytesBefore: Buffer.byteLength(first) }
 }

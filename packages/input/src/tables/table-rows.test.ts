@@ -3,6 +3,7 @@ import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withoutFirstLines } from '../lines/outer-lines.js'
+import { withPaddingInside } from './padded-quotes.js'
 import { tableRowsOf } from './table-rows.js'
 
 const piece = fc.constantFrom('a', 'ä', ',', ' ', '"', '""', '\n', '\r', '\r\n')
@@ -19,13 +20,16 @@ test('a table in any chunks has the rows of the whole text', async () => {
       const expected: unknown[] = []
       const found: unknown[] = []
       try {
-        parse(chunks.join(''), {
-          record_delimiter: lineEnd === '\n' ? ['\r\r\n', '\r\n', '\n'] : ['\r\n', '\n', '\r'],
-          ltrim: isSpaced,
-          relax_column_count: true,
-          relax_quotes: true,
-          on_record: (record) => void expected.push(record),
-        })
+        parse(
+          withPaddingInside(Buffer.from(chunks.join('')), { delimiter: ',', lineEnd, isSpaced }),
+          {
+            record_delimiter: lineEnd === '\n' ? ['\r\r\n', '\r\n', '\n'] : ['\r\n', '\n', '\r'],
+            ltrim: isSpaced,
+            relax_column_count: true,
+            relax_quotes: true,
+            on_record: (record) => void expected.push(record),
+          },
+        )
       } catch {
         expected.push('error')
       }

@@ -4,6 +4,7 @@
  */
 import { CsvError, type Options, parse } from 'csv-parse/sync'
 import { lineBytesMax } from '../records/text-options.js'
+import { withPaddingInside } from './padded-quotes.js'
 
 export interface Row {
   readonly record: readonly string[]
@@ -172,7 +173,7 @@ function parseRows(
     },
   }
   try {
-    parse(text, options)
+    parse(literalQuotes ? text : withPaddingInside(text, syntax), options)
     return { rows, rest: text.subarray(end) }
   } catch (error) {
     if (!(error instanceof CsvError)) throw error

@@ -74,6 +74,16 @@ export class FieldTimes {
     return this.#localTimes?.hasGoneBack ?? false
   }
 
+  /** Whether the clocks show the last time twice, and no option says which instant it means. */
+  get isDoubtful(): boolean {
+    return this.#localTimes?.isDoubtful ?? false
+  }
+
+  /** Says whether the rows from here on run backwards. */
+  turn(newestFirst: boolean): void {
+    this.#localTimes?.turn(newestFirst)
+  }
+
   /** Takes the times in the order of their rows. */
   of(value: unknown, topic?: string): ParsedText<bigint> {
     const time = isScalar(value) ? this.#ofText(String(value).trim(), topic) : outOfRange

@@ -12,14 +12,15 @@ import {
 import { InputError } from '../input-error.js'
 
 /** The values of --repeated-hour. */
-export const repeatedHourRules = ['order', 'series'] as const
+export const repeatedHourRules = ['order', 'series', 'earlier'] as const
 export type RepeatedHourRule = (typeof repeatedHourRules)[number]
 
 export interface OrderOptions {
   /**
    * Lets the order of the rows decide what a time means that the clocks show twice. With `order`, the second pass of the
    * hour begins where the time goes back. With `series`, each topic has one row for each time, so it also begins where
-   * a time repeats. Default: each such time means the earlier instant.
+   * a time repeats. With `earlier`, each such time means the earlier instant. That is also the default, but then
+   * `isDoubtful` tells of it.
    */
   repeatedHour?: RepeatedHourRule
   /** Like `sort`, for an input that runs backwards. */
@@ -31,11 +32,15 @@ const dayMs = 86_400_000
 export class LocalTimes {
   /** Whether the last row has a repeated time, and lies before the row above it only as the earlier instant. */
   hasGoneBack = false
+  /** Whether the last row has a repeated time, and no rule says what it means. */
+  isDoubtful = false
+  readonly #hasRule: boolean
   readonly #name: string
   readonly #zone: TimeZone
-  readonly #rule: RepeatedHourRule | undefined
+  /** Undefined if the order of the rows does not count. */
+  readonly #rule: 'order' | 'series' | undefined
   /** The sign of the step from a row's time to the next one. */
-  readonly #direction: bigint
+  #direction: bigint
   /** The offset at the start of each day, because asking the runtime is slow. */
   readonly #offsetsMs = new Map<number, number>()
   /** The time of the previous row. A series has one for each topic. */
@@ -49,7 +54,8 @@ export class LocalTimes {
   /** Throws for an unknown zone. */
   constructor(name: string, { repeatedHour, newestFirst }: OrderOptions = {}) {
     this.#name = name
-    this.#rule = repeatedHour
+    this.#hasRule = repeatedHour !== undefined
+    this.#rule = repeatedHour === 'earlier' ? undefined : repeatedHour
     this.#direction = newestFirst ? -1n : 1n
     this.#zone = zoneOf(name)
   }
@@ -74,7 +80,7 @@ export class LocalTimes {
       this.#rule === 'series'
         ? 'If rows can share a time, pass --repeated-hour order, or --topic-field for several series'
         : 'If the input runs backwards, pass --newest-first'
-    return `${other}. Otherwise correct the order, give these times an offset, or leave out --repeated-hour: then each means the earlier instant. If earlier rows were misread, use a new log`
+    return `${other}. Otherwise correct the order, give these times an offset, or pass --repeated-hour earlier: then each means the earlier instant. If earlier rows were misread, use a new log`
   }
 
   /** `local` is what the clocks show, read as UTC. Both times are in nanoseconds. */
@@ -100,8 +106,15 @@ export class LocalTimes {
     if (this.#repeated.count++ === 0) this.#repeated.firstMs = localMs
     if (time === later) this.#laterCount++
     this.follow(time, topic)
-    this.hasGoneBack = this.#rule === undefined && step < 0n && stepTo(later) >= 0n
+    this.isDoubtful = !this.#hasRule
+    this.hasGoneBack = this.isDoubtful && step < 0n && stepTo(later) >= 0n
     return { value: time }
+  }
+
+  /** Says whether the rows from here on run backwards. The rows so far then tell nothing about them. */
+  turn(newestFirst: boolean): void {
+    this.#direction = newestFirst ? -1n : 1n
+    this.#previous.clear()
   }
 
   /** Whether the clocks show this time twice, in a year that events can have. */
@@ -117,7 +130,7 @@ export class LocalTimes {
 
   /** Takes the time of a row that needs no decision, and returns it. */
   follow(time: bigint, topic = ''): bigint {
-    this.hasGoneBack = false
+    this.hasGoneBack = this.isDoubtful = false
     this.#previous.set(this.#keyOf(topic), time)
     return time
   }
@@ -130,6 +143,7 @@ export class LocalTimes {
       if (this.#rule === 'series' || back || !none) return result
       return `${result}. Their time never goes back, so use a new log and --repeated-hour series ${series}`
     }
+    if (this.#hasRule) return 'Each means the earlier instant'
     const option =
       none && !back
         ? `--repeated-hour series ${series}, and otherwise --repeated-hour order`

@@ -1,0 +1,136 @@
+/** The files of banks and meters: numbers, details above the header, and the newest row first. */
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { printedCommand } from '../../tests-support/interrupted-imports.js'
+import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
+import { temporaryFolder } from '../../tests-support/temporary-folder.js'
+
+let folder: string
+
+beforeEach(async () => {
+  const made = await temporaryFolder()
+  folder = made.folder
+  return made.remove
+})
+
+const goethe = (words: string[], input = '') =>
+  runGoethe([...words, '--data', join(folder, 'log')], { input })
+const wordsOf = (line: string): string[] => line.split(' ').filter(Boolean)
+
+async function fileOf(lines: readonly string[], name = 'a.csv'): Promise<string> {
+  await writeFile(join(folder, name), `${lines.join('\n')}\n`)
+  return join(folder, name)
+}
+
+const load = async (lines: readonly string[], more = '') =>
+  goethe(['import', await fileOf(lines), ...wordsOf(`--topic a --time-field at ${more}`)])
+const stored = async (field: string) =>
+  jsonLines((await goethe(['read', 'a'])).stdout).map((event) => String(event[field]))
+
+describe('--number-field', () => {
+  test.for([
+    [
+      'a;n;a\n1;1.234,50-;007\n2;;8',
+      '--delimiter ; --number-field a_1',
+      '{"a":1,"n":-1234.50,"a_2":"007"} {"a":2,"n":null,"a_2":"8"}',
+    ],
+    ['n\n1.250', '--format csv --decimal-mark , --data-field n', '1250'],
+    [
+      '{"n":"5","b":{"c":["1","2"]},"d":1.0}\n{"n":1e2}',
+      '--number-field b.c.1',
+      '{"n":5,"b":{"c":["1",2]},"d":1.0} {"n":1e2}',
+    ],
+  ] as const)('makes numbers in %j', async ([input, more, payloads]) => {
+    await goethe(wordsOf(`append a --number-field n ${more}`), input)
+    expect((await stored('payload')).join(' ')).toBe(payloads)
+  })
+
+  test('drops the sign of a currency, unless the field has several', async () => {
+    const rows = ['at;n', '2026-01-01;-$5', '2026-01-02;($1,250.00)', '2026-01-03;5,00 €']
+    expect((await load(rows, '--number-field n --data-field n')).stderr).toMatch(/Line 4 .* has €/)
+    expect(await stored('payload')).toEqual([])
+    await load(rows.slice(0, 3), '--number-field n --data-field n')
+    expect(await stored('payload')).toEqual(['-5', '-1250.00'])
+  })
+
+  test('leaves out a row without a number, but not one with two readings', async () => {
+    const rows = ['at;n', '2026-01-01;n/a', '2026-01-02;1,250']
+    const { code, stderr } = await load(rows, '--number-field n --skip-bad-rows')
+    expect(stderr).toMatch(/Left out: Line 2 .* has no number/)
+    expect(stderr).toContain("'.' if it means 1250, or --decimal-mark ',' if it means 1.250")
+    expect(code).toBe(1)
+  })
+})
+
+test.for([
+  Array.from({ length: 40 }, (_, at) => `Notice ${at}: "no receipt`),
+  ['sep=;', 'Account;Giro', 'at;30.04.2025', '', 'Balance;1,50;EUR'],
+])('the row with a named column is the header (%#)', async (above) => {
+  const { stderr } = await load([...above, 'at;shop', '2026-01-01;Bakery, Inc.'])
+  expect(stderr).toContain(`Line ${above.length + 1} of`)
+  expect(await stored('payload')).toEqual(['{"at":"2026-01-01","shop":"Bakery, Inc."}'])
+})
+
+test.for([1, 30])('a format is proposed after %d other bad rows', async (count) => {
+  const rows = [...Array<string>(count).fill('19d,12s'), ...Array<string>(5).fill('24.03.2022,7')]
+  const { stderr } = await load(['at,height', ...rows], '--skip-bad-rows')
+  expect(stderr.match(/--time-format '%d.%m.%Y' if/g)).toHaveLength(1)
+})
+
+describe('a file with its newest row first', () => {
+  /** `3b` is the row b of 3 January. */
+  const table = (rows: string): string[] => [
+    'at,n',
+    ...rows.split(' ').map(([day, n = 'x']) => `2026-01-0${day},${n}`),
+  ]
+  const days = async () => (await stored('time')).map((time) => time[9]).join(' ')
+
+  test('is stored oldest first, and each file by itself', async () => {
+    const files = [await fileOf(table('3d 2c 2b 1a')), await fileOf(table('3e 5f 4g'), 'b.csv')]
+    await goethe(['import', ...files, ...wordsOf('--topic a --time-field at --data-field n')])
+    expect((await stored('payload')).join('')).toBe('abcdefg')
+  })
+
+  test('continues an import that has kept the order of the file', async () => {
+    const line = '--topic a --time-field at --data-field n --delimiter ,'
+    await goethe(wordsOf(`import ${line}`), table('6 5 4').join('\n'))
+    await goethe(wordsOf('trim a --before 2 --yes'))
+    expect(await load(table('6 5 4 3 2'), '--data-field n --resume')).toMatchObject({ code: 0 })
+    expect(await days()).toBe('5 4 3 2')
+  })
+
+  test('is continued by an append only in a named order', async () => {
+    const file = await fileOf(table('4 3 2 1'))
+    const words = ['append', 'a', '--lines', file, '--time-field', 'at', '--skip', '1']
+    expect((await goethe(words)).stderr).toContain('--skip may count from either of its ends')
+    const large = `2026-01-05,${'x'.repeat(1 << 20)}`
+    await fileOf(['at,n', '2200-01-01,x', large, ...table('4 3').slice(1)])
+    const next = printedCommand((await goethe(words.slice(0, -2))).stderr)!
+    await fileOf(['at,n', '2026-01-06,x', large, ...table('4 3').slice(1)])
+    await runGoethe(next)
+    expect(await days()).toBe('3 4 5 6')
+  })
+})
+
+test.for([
+  [
+    '03:00 02:30 02:00 02:30 02:00 01:30',
+    'order --newest-first',
+    '23:30 00:00 00:30 01:00 01:30 02:00',
+  ],
+  ['01:30 02:30 02:00 03:00', 'order', '23:30 00:30 01:00 02:00'],
+  ['01:00 02:00 02:00 03:00', 'series', '23:00 00:00 01:00 02:00'],
+  ['03:00 02:00 02:00 01:00', 'series --newest-first', '23:00 00:00 01:00 02:00'],
+] as const)(
+  'a file with the times %s is refused until it has a rule',
+  async ([clocks, rule, instants]) => {
+    const rows = ['at,n', ...clocks.split(' ').map((clock) => `2024-10-27 ${clock},1`)]
+    const zone = '--time-zone Europe/Berlin'
+    for (const more of ['', '--sort'])
+      expect((await load(rows, `${zone} ${more}`)).stderr).toContain(`--repeated-hour ${rule} if`)
+    expect(await load(rows, `${zone} --repeated-hour earlier --dry-run`)).toMatchObject({ code: 0 })
+    await load(rows, `${zone} --repeated-hour ${rule.split(' ')[0]}`)
+    expect((await stored('time')).map((time) => time.slice(11, 16)).join(' ')).toBe(instants)
+  },
+)

@@ -1,0 +1,43 @@
+/** Keeps an import with keys from doubling the rows that an earlier one has stored without keys, or with other ones. */
+import type { EventLogApi, TopicDescription } from '@goethe/core'
+import { entriesOf } from '../appending/batch.js'
+import { wouldStore } from '../appending/trial-append.js'
+import type { InputEvent } from '../events/new-event.js'
+import { hasSameContent, millisecondOf } from '../events/row-content.js'
+import { InputError } from '../input-error.js'
+import { StoredRows } from './stored-rows.js'
+
+/**
+ * Returns a function that takes the rows of a topic with events. Each payload must be its whole row, so that an equal event
+ * should have the row's key. The first such event decides for all. Without times, only the first row is compared.
+ */
+export function refusingUnkeyed(
+  log: EventLogApi,
+  stored: TopicDescription,
+): (row: InputEvent, place: string) => Promise<false> {
+  let rows: StoredRows | undefined = new StoredRows(log, stored, 0n)
+
+  const findAtStart = async (row: InputEvent): Promise<number | undefined> => {
+    const start = await log.seek(stored.topic, 'start')
+    return start && hasSameContent(row, start) ? start.sequence : undefined
+  }
+
+  return async (event, place) => {
+    if (rows === undefined) return false
+    const { time } = event
+    const found = await (time === undefined
+      ? findAtStart(event)
+      : rows.take(event, millisecondOf(time)))
+    if (found !== undefined || time === undefined) rows = undefined
+    if (found === undefined) return false
+    if (!(await wouldStore(log, entriesOf([{ event, place, sequence: undefined }])))) return false
+    throw new InputError(
+      `${place} is already imported, as event #${found} of ${stored.topic}, but not with this key`,
+      {
+        advice:
+          'Pass the same --key-field options as before, in their order. If that import had none, pass --resume instead. To append such rows again, pass --add',
+        concernsAllRows: true,
+      },
+    )
+  }
+}
