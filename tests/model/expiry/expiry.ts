@@ -6,7 +6,7 @@
  * each event is some hours and a half old.
  */
 import { check } from '../check.js'
-import { Round, type World } from '../world.js'
+import { Round, type World, orCode } from '../world.js'
 import { Readings, ageMs, dayMs, eventOf, topic } from './readings.js'
 
 const hourMs = 3_600_000
@@ -94,7 +94,8 @@ async function consume(world: World, readings: Readings, count: number): Promise
   const work = async (): Promise<void> => {
     for await (const delivery of consumer) {
       readings.deliver('billing', delivery.event)
-      await delivery.ack()
+      const outcome = await orCode(delivery.ack(), 'GOETHE_DELIVERY_EXPIRED')
+      check('A refusal has a reason', outcome === undefined || round.isInterrupted, outcome)
       if (--left === 0) break
     }
   }
