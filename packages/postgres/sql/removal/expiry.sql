@@ -97,10 +97,16 @@ end $$;
 -- Stores the { progress } of a { topic }. Each change of a topic's row takes the log's lock first.
 create function goethe.store_expiry(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
+declare
+  progress jsonb := request->'progress';
 begin
   perform goethe.lock_log();
   update goethe.topics
-  set expiry = request->'progress'
+  set expiry = jsonb_build_object(
+    'ageMs', progress->'ageMs',
+    'beforeMs', progress->'beforeMs',
+    'throughId', progress->'throughId',
+    'doneAt', progress->'doneAt')
   where topic = request->>'topic';
   return 'true';
 end $$;
