@@ -45,6 +45,17 @@ export function eventKeyTests({ group, test }: Suite): void {
       await assertSound(log)
     })
 
+    test(
+      'a small step back of the clock moves no event beside one with a time',
+      { needs: ['clock'] },
+      async ({ log, clock }) => {
+        await log.append('a', 'first')
+        clock.set(clock.now() - 1_000_000_000n)
+        await log.append('a', [{ data: 2, time: dayOf(-1) }, 'third'])
+        assertEqual(sequences(await log.read('a', { since: '1969-01' }).toArray()), [2, 1, 3])
+      },
+    )
+
     test('one wrong time refuses the whole call', async ({ log }) => {
       const append = (time: NewEvent['time']) => log.append('a', [{ time: dayOf(1) }, { time }])
       await assertRejects('GOETHE_TIME_IN_FUTURE', append(new Date('2200-01-01')))
