@@ -180,7 +180,7 @@ describe('--comment', () => {
   test('sees the same quoted values as the parser of tables', () =>
     fc.assert(
       fc.property(
-        fc.array(fc.constantFrom('"', ',', '\n', '\n#', 'a', ' '), { size: 'medium' }),
+        fc.array(fc.constantFrom('"', ',', '\n', '\n#', 'a', 'b c'), { size: 'medium' }),
         async (parts) => {
           const text = `${parts.join('')}\n`
           const options = { relax_quotes: true, relax_column_count: true }
