@@ -136,7 +136,11 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       await log.append('aged', 'late', { time: new Date(Date.now() - 50 * dayMs) })
       await deployment.catchUp?.()
       await user.assertPreview('Number of events', '1,000', /^This removes no event/)
-      await user.assertPreview('Age', '30d', /^This removes 3 events of 6, all before #4/)
+      await user.assertPreview(
+        'Age',
+        '30d',
+        /^This removes 3 events of 6, all before #4.* are redacted /,
+      )
       await setRetention('aged', 3)
       expect((await log.describe('aged')).retention).toEqual({ ageMs: 30 * dayMs, count: 1000 })
 

@@ -104,6 +104,12 @@ test('a deletion names the oldest and the youngest time, and a retention counts 
   expect((await goethe('retention scans --age 1d')).code).toBe(0)
 })
 
+test('a retention says that it redacts the old events behind a younger one', async () => {
+  await goethe('append scans live')
+  await load('2a')
+  expect((await goethe('retention scans --age 30d')).stderr).toContain('retention redacts them')
+})
+
 test('--allow-late is refused before a log is opened, and no help names it', async () => {
   expect(await load('1a', '--allow-late')).toMatchObject({
     code: 2,

@@ -100,8 +100,8 @@ async function announce(
     )
     return
   }
-  const { count, laterCount } = removal
-  if (count + laterCount === 0) return
+  const { count, laterCount, redacts } = removal
+  if (count + laterCount === 0 && !redacts) return
   if (count > 0)
     await shell.notes.line(
       `${removalText(topic, removal)} This happens within about a minute while the log is open. ` +
@@ -111,7 +111,14 @@ async function announce(
     await shell.notes.line(
       `Within a day, this removes ${plural(laterCount, 'event')} of ${name} with an old time and a recent arrival.`,
     )
-  const question = `Remove ${plural(count + laterCount, 'event')} of ${name} for good?`
+  if (redacts)
+    await shell.notes.line(
+      `${name} has older events behind younger ones. Reads by time leave them out at once, and retention redacts them once all cursors and consumers have passed them.`,
+    )
+  const question =
+    count + laterCount === 0
+      ? `Redact these events of ${name} for good?`
+      : `Remove ${plural(count + laterCount, 'event')} of ${name} for good?`
   if (canAsk(shell)) await confirm(shell, question, options)
 }
 

@@ -113,9 +113,11 @@ function effectText({ own, letters, unreadable }: RetentionEffect): string {
       `${hold.consumer} holds ${plural(hold.count, 'more event')}, until it has finished them.`,
     own?.laterCount &&
       `Within a day, it removes ${plural(own.laterCount, 'event')} with an old time and a recent arrival.`,
+    own?.redacts &&
+      'Older events behind younger ones vanish from reads by time, and are redacted once all cursors and consumers have passed them.',
     letters?.count && `In ${letters.description.topic}, it removes ${extentText(letters)}.`,
     unreadable && `It may also remove dead letters in ${unreadable}, which you may not read.`,
-    (own?.count || own?.laterCount || letters?.count || unreadable) &&
+    (own?.count || own?.laterCount || own?.redacts || letters?.count || unreadable) &&
       'Removed events cannot come back.',
   ]
   return sentences.filter(Boolean).join(' ')

@@ -5,9 +5,11 @@ import {
   letterRetention,
   letterTopicOf,
   nearestTime,
+  textOfTime,
 } from '@goethe/core/internal'
 import type { Retention, TopicDescription } from '../server/answers.js'
 import { describeTopic } from '../server/describe-topic.js'
+import { firstEvent } from '../server/first-event.js'
 import { logNow } from '../server/log-time.js'
 import type { RequestOptions } from '../server/request.js'
 import { may } from '../server/rights.js'
@@ -26,6 +28,8 @@ export interface RetentionEffect {
 export interface RetentionRemoval extends Removal {
   /** So many further events are too old, but stay for a while because they have just arrived. */
   readonly laterCount: number
+  /** True if other old events stay behind a younger one. */
+  readonly redacts: boolean
 }
 
 export async function previewRetention(
@@ -64,7 +68,23 @@ async function removalBy(
   const first = last.sequence + 1 - description.count
   const laterCount = Math.max(Math.min(byTime, last.sequence + 1) - Math.max(wanted.end, first), 0)
   const removal = await removalOf(description, { ...wanted, forcedEnd: bySize.end, now }, options)
-  return { laterCount, ...removal }
+  const firstKept = Math.max(byTime, wanted.end)
+  const redacts =
+    ageMs !== undefined &&
+    firstKept < last.sequence &&
+    (await hasOld(topic, firstKept, nearestTime(now - BigInt(ageMs) * 1_000_000n), options))
+  return { laterCount, redacts, ...removal }
+}
+
+/** Whether an event from this sequence on is older than a time. */
+async function hasOld(
+  topic: string,
+  sequence: number,
+  time: bigint,
+  options: RequestOptions,
+): Promise<boolean> {
+  const older = { topic, until: textOfTime(time), from: `seq:${sequence}@log` }
+  return (await firstEvent(older, options)) !== undefined
 }
 
 /** The first event that is not older than an age, and the first one that has not been in the log for long enough. */
