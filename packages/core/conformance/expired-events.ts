@@ -1,7 +1,9 @@
 /** What retention does with the events that exceed its age, but stay behind younger ones. */
+import type { LogEvent } from '../src/contract/api/log-event.js'
 import type { TopicSelector } from '../src/contract/api/read-api.js'
 import { dateOf } from '../src/contract/clock.js'
-import { assertEqual } from './assert.js'
+import { fold } from '../src/contract/decide/fold.js'
+import { assertEqual, assertRejects } from './assert.js'
 import { may, namesOf, topic } from './late-scans.js'
 import type { Subject, Suite } from './suite.js'
 import { assertSound, copyLog, range } from './support.js'
@@ -106,6 +108,12 @@ function redactionTests({ test }: Suite): void {
       assertEqual(await contentAfter(s, 0.5), ['0', '', '', '50', '300'])
       assertEqual(await contentAfter(s, 1), ['0', '', '', '50', ''])
       assertEqual((await s.log.seek(topic, 2))?.redacted?.reason, 'retention')
+      const texts = {
+        initial: () => '',
+        evolve: (all: string, event: LogEvent) => `${all}[${event.text()}]`,
+      }
+      await assertRejects('GOETHE_EVENT_NOT_FOUND', fold(s.log, topic, texts))
+      assertEqual((await fold(s.log, topic, { skipTrimmed: true, ...texts })).state, '[0][50]')
       await assertSound(s.log)
     },
   )

@@ -15,9 +15,11 @@ export function redactedPeriodTests({ group, test }: Suite): void {
       assertEqual(await log.redact(topic, { dryRun: true, ...period }), { count: 3 })
       assertEqual(await log.redact(topic, period), { count: 3 })
       assertEqual(await namesOf(log), ['', '6', '', '1', '', '8'])
-      assertEqual(await log.redact('*', { until: may(2), reason }), { count: 1 })
-      assertEqual(await log.redact({ prefix: '' }, { since: may(7), reason }), { count: 2 })
-      assertEqual(await namesOf(log, {}, '*'), ['', '6', '', '', '', '', ''])
+      for (const several of ['*', { prefix: topic }] as const)
+        await assertArgumentError(() => log.redact(several, { since: may(7), reason }))
+      assertEqual(await log.redact(topic, { until: may(2), reason }), { count: 1 })
+      assertEqual(await log.redact(topic, { since: may(7), reason }), { count: 1 })
+      assertEqual(await namesOf(log), ['', '6', '', '', '', ''])
       assertEqual((await log.scheduled(topic)).length, 1)
       await assertSound(log)
     })
@@ -37,8 +39,9 @@ export function redactedPeriodTests({ group, test }: Suite): void {
 
     test('selects a dead letter by the time of its event, even if that is gone', async (s) => {
       const { log } = s
-      for (const day of [1, 2]) await log.append(topic, `${day}`, { time: may(day) })
-      await log.append(topic, 'live')
+      for (const day of [1, 2])
+        await log.append(topic, { type: 'Scanned', payload: `${day}`, time: may(day) })
+      await log.append(topic, { type: 'Scanned', payload: 'live' })
       let failures = 0
       const options = { maxAttempts: 1, deadLetter: 'dead', hold: false }
       for await (const { nack } of log.consumer(topic, 'c', options)) {
@@ -46,8 +49,9 @@ export function redactedPeriodTests({ group, test }: Suite): void {
         if (++failures === 3) break
       }
       await log.trim(topic, { before: 2 })
-      assertEqual(await log.redact('*', { since: may(3), reason, dryRun: true }), { count: 2 })
-      assertEqual(await log.redact('*', { since: may(3), reason }), { count: 2 })
+      const recent = { match: { types: ['Scanned'] }, since: may(3), reason }
+      assertEqual(await log.redact('*', { dryRun: true, ...recent }), { count: 2 })
+      assertEqual(await log.redact('*', recent), { count: 2 })
       assertEqual(await namesOf(log, {}, 'dead'), ['1', '2', ''])
       assertEqual(await log.redact(topic, { until: may(2), reason }), { count: 1 })
       assertEqual(await namesOf(log, {}, 'dead'), ['', '2', ''])

@@ -46,6 +46,15 @@ test.each<[ReadTopics]>([['orders'], [['orders', 'refunds']], [{ prefix: 'ord' }
   },
 )
 
+test('a rebuild rejects at an event that retention has redacted, unless it has skipTrimmed', async () => {
+  await build('orders', 1)
+  const redacted = { at: '2026-01-01', reason: 'retention', expired: true }
+  await log.append('orders', { metadata: { redacted } }, { keepRecords: true })
+  await expect(build('orders', 2)).rejects.toMatchObject(refusal)
+  expect(await tally.read()).toEqual(['1 a', '2 b'])
+  await build('orders', 2, { skipTrimmed: true })
+})
+
 test('a rollback that would rebuild the read model rejects too', async () => {
   await build('orders', 1)
   await build('orders', 2)

@@ -57,7 +57,8 @@ export function exportCommand(shell: Shell): Command {
       await withLog(shell, options, { create: false }, async (log) => {
         const isAll = topics === '*' && !hasFilter(options)
         const deadLetters = matchOf(options) === undefined
-        const filters = await readOptionsOf(log, topics, { deadLetters, ...options })
+        // An archive must have all stored events, and above all those that retention is about to remove.
+        const filters = await readOptionsOf(log, topics, { deadLetters, expired: true, ...options })
         // If the events go to the terminal as well, a progress bar would garble them.
         const hasBar = notes.isTerminal && !isToTerminal
         const total = hasBar && isAll ? await countEvents(log) : undefined

@@ -173,11 +173,14 @@ function refusingTrimmed(stored: TopicDescription, has: RowTest): RowTest {
   }
 }
 
-/** Makes no guess about rows that are trimmed or edited. */
+/** Makes no guess about rows that are trimmed, expired or edited. */
 function equalRowTest(log: EventLogApi, stored: TopicDescription, afterId: bigint): RowTest {
   const rows = new StoredRows(log, stored, afterId)
   return async (row, place) => {
-    if (row.time !== undefined) return (await rows.take(row, millisecondOf(row.time))) !== undefined
+    if (row.time !== undefined) {
+      const sequence = await rows.take(row, millisecondOf(row.time))
+      return sequence !== undefined && !rows.isExpired(sequence)
+    }
     throw new InputError(
       `${place} has no time, so the command cannot tell whether the log has it`,
       {

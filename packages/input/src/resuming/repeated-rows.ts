@@ -43,6 +43,7 @@ export function refusingRepeats(
       if (mayBeTrimmed(stored, row)) throw trimError(stored, place, trimAdvice)
       return false
     }
+    if (rows.isExpired(sequence)) throw trimError(stored, place, trimAdvice)
     throw new RepeatedRowError(
       `${place} is already imported, as event #${sequence} of ${stored.topic}`,
       {

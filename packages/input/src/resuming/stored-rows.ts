@@ -24,6 +24,7 @@ export class StoredRows {
   readonly #afterId: bigint
   /** No event has a later time. */
   readonly #endMs: number
+  readonly #expired = new Set<number>()
   #periods: Period[] | undefined
 
   /** Only the events after `afterId` count, up to the last one of the description. */
@@ -44,6 +45,11 @@ export class StoredRows {
     const sequences = (period.sequences ??= await this.#load(period, periods[index + 1]))
     if (sequences.size === 0) return undefined
     return takeFirst(sequences, digestOf(timeMs, row)) ?? takeFirst(sequences, redactedKey(timeMs))
+  }
+
+  /** Whether retention has redacted an event that `take` has returned. Like a trimmed one, it may be another row. */
+  isExpired(sequence: number): boolean {
+    return this.#expired.has(sequence)
   }
 
   /** Returns an event that passes a test, and whose time is at most `distanceMs` away. */
@@ -86,6 +92,7 @@ export class StoredRows {
     )) {
       for (const event of events) {
         const timeMs = event.time.getTime()
+        if (event.redacted?.expired) this.#expired.add(event.sequence)
         const key = event.redacted ? redactedKey(timeMs) : digestOf(timeMs, event)
         const earlier = sequences.get(key)
         if (Array.isArray(earlier)) earlier.push(event.sequence)

@@ -38,7 +38,7 @@ export type VerifyStep =
 
 export interface RedactOptions {
   /**
-   * The events to redact, by types and tags. You may leave it out if you pass `since` or `until`. The log refuses each of these
+   * The events to redact, by types and tags. For one topic, you may leave it out if you pass `since` or `until`. The log refuses each of these
    * three options, and the `types` or `tags` of an item, if it is present but undefined.
    */
   match?: EventQuery

@@ -32,7 +32,7 @@ export function checkRedact(
   clock: Clock = systemClock(),
 ): CheckedRedaction {
   checkOptions(options, ['match', 'since', 'until', 'reason', 'keepTags', 'dryRun', 'onWarning'])
-  checkSelector(topics)
+  const selector = checkSelector(topics)
   const { match, reason, keepTags = [], dryRun, onWarning } = options ?? {}
   if (onWarning !== undefined && typeof onWarning !== 'function') {
     throw new ArgumentError(`'onWarning' must be a function; got ${describeValue(onWarning)}`)
@@ -40,6 +40,12 @@ export function checkRedact(
   const query = checkQuery(match)
   checkNoMissingValue(match)
   const period = checkPeriod(options ?? {}, clock)
+  // A prefix may have topics that its caller does not think of, such as the journal of workflows.
+  if (query === undefined && period !== undefined && selector.type !== 'topic') {
+    throw new ArgumentError(
+      "The redaction of a whole period must name one topic. For several topics, also pass 'match' with the types or tags to redact",
+    )
+  }
   if (query === undefined && (period === undefined || 'match' in options)) {
     throw new ArgumentError(
       "'match' must name the types or tags to redact; it cannot select all events. To redact a whole period, pass 'since' or 'until' instead",

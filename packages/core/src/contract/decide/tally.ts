@@ -7,6 +7,7 @@ import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
 import { isPromise } from '../support/kinds.js'
 import { headTopicsMax } from '../tuning.js'
 import { type Place, placeAt } from '../time/places.js'
+import { trimmedHistory } from './blind-commands.js'
 import type { Sample } from './cache-samples.js'
 import { type FoldPlace, firstPlace } from './place.js'
 
@@ -85,6 +86,10 @@ export class Tally<State> {
     this.last = event
     if (this.#failure !== undefined || this.#isCopy(event)) return
     if (this.#end !== undefined && placeAt(event.time.getTime(), id) >= this.#end) return
+    if (event.redacted?.expired) {
+      if (!this.#options.skipTrimmed) this.#failure = { error: trimmedHistory([topic]) }
+      return
+    }
     try {
       const before = this.#state
       this.#state = checkState('evolve', this.#options.evolve(this.#state, event))

@@ -12,6 +12,11 @@ export function redactionMark(at: Date, reason: string): string {
   return JSON.stringify({ redacted: { at: at.toISOString(), reason } })
 }
 
+/** The mark of an event that retention cannot trim. The reason alone would not do, because a program may give the same. */
+export function expiryMark(at: Date): string {
+  return JSON.stringify({ redacted: { at: at.toISOString(), reason: 'retention', expired: true } })
+}
+
 /** The event with a mark and some of its tags in place of its content; undefined if it has no more than that. */
 export function redactedEvent(
   event: LogEvent,

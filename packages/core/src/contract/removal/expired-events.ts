@@ -15,7 +15,7 @@ import { dateOf, msOfTime } from '../clock.js'
 import { isGoetheError } from '../errors.js'
 import { originOf } from '../format/dead-letter-origin.js'
 import type { ExpiryProgress } from '../format/expiry-progress.js'
-import { type Redactor, redactedEvent, redactionMark } from '../format/redaction-mark.js'
+import { type Redactor, expiryMark, redactedEvent } from '../format/redaction-mark.js'
 import { arrivalKeptMs, earliestTimeMs } from '../limits.js'
 import { type OrderedReadOptions, logOrderKey } from '../read/exact-period.js'
 import { higher, lower } from '../time/places.js'
@@ -75,7 +75,7 @@ class Expiry {
     this.#topic = topic
     this.#goal = goal
     this.#isInterrupted = isInterrupted
-    const mark = redactionMark(dateOf(goal.doneAt), 'retention')
+    const mark = expiryMark(dateOf(goal.doneAt))
     this.#redact = (event) =>
       originOf(event) !== undefined || event.redacted?.lost === true
         ? undefined

@@ -85,7 +85,8 @@ export const redactBody = object(
       ...queryItem,
       type: ['object', 'array'],
       items: queryItem,
-      description: 'The events to redact, or several such items. Required without since and until',
+      description:
+        'The events to redact, or several such items. Required, except for a period of one topic',
     },
     since: {
       type: 'string',
