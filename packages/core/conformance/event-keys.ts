@@ -191,6 +191,7 @@ export function eventKeyTests({ group, test }: Suite): void {
           ]),
         () => log.append('a', reading(1), { idempotencyKey: 'k' }),
         () => log.append('a', reading(1), { producer: { id: 'p', sequence: 1 } }),
+        () => log.append('a', reading(1), { fingerprint: 'f' }),
         () => log.append('a', { key: '' }),
         () => log.append('a', { key: 7 as never }),
         () => log.append('a', { data: 1, fingerprint: 'f' }),

@@ -1,9 +1,19 @@
-/** Recognizes a payload that its sender has meant as a whole event, with a type or tags. */
+/** Recognizes a payload that its sender has meant as a whole event, with a type or tags, or with a key and a time. */
 import { checkJsonText } from './exact-json.js'
 import { elementsOfJson, membersOfJson } from './json-text.js'
 
 const encodedPayloads = ['payloadJson', 'payloadBase64']
-const fields = ['type', 'tags', 'metadata', 'time', 'data', 'payload', ...encodedPayloads]
+const fields = [
+  'type',
+  'tags',
+  'metadata',
+  'time',
+  'key',
+  'fingerprint',
+  'data',
+  'payload',
+  ...encodedPayloads,
+]
 const beginning = new RegExp(String.raw`^\s*\{\s*"(${fields.join('|')})"`)
 
 /** Ends the search in an object with more members than an event has. */
@@ -18,13 +28,17 @@ export function envelopeProblem(json: string): string | undefined {
   if (members === undefined) return undefined
   const names = [...members.keys()].filter((name) => name !== 'time')
   const hasLabels = members.get('type')?.[0] === '"' || members.get('tags')?.[0] === '['
+  const hasOwnFields = members.get('key')?.[0] === '"' && members.get('time')?.[0] === '"'
   const isEnvelope =
     names.every((name) => fields.includes(name)) &&
-    ((hasLabels && names.length > 1) || encodedPayloads.some((name) => members.has(name)))
+    (((hasLabels || hasOwnFields) && names.length > 1) ||
+      encodedPayloads.some((name) => members.has(name)))
   if (!isEnvelope) return undefined
   return (
     `This JSON looks like an event with the fields ${names.join(', ')}. But all of it would become the ` +
-    'payload of an event without a type and tags, which no query finds'
+    (hasLabels || !hasOwnFields
+      ? 'payload of an event without a type and tags, which no query finds'
+      : 'payload of an event without that key and that time')
   )
 }
 

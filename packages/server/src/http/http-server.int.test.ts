@@ -54,6 +54,16 @@ describe('appending', () => {
     ])
   })
 
+  test('an event with a key is refused outside of a list, where it would lose that key', async () => {
+    const event = { key: 'm1', data: 1 }
+    for (const more of [{ type: 'Read' }, { time: '2019-05-03' }]) {
+      const { status } = await server.send('POST', '/v1/topics/a/events', { ...event, ...more })
+      expect(status).toBe(400)
+    }
+    await server.send('POST', '/v1/topics/a/events', event)
+    expect(await read('a')).toMatchObject([{ payload: JSON.stringify(event) }])
+  })
+
   test('raw makes one event of a JSON array', async () => {
     await server.send('POST', '/v1/topics/a/events?raw=true', [1, 2])
     expect(await read('a')).toMatchObject([{ payload: '[1,2]' }])

@@ -1,8 +1,12 @@
 /** Gives a CloudEvent its own time, and the key by which the log recognizes a repetition. */
+import { isUtf8 } from 'node:buffer'
 import { hash } from 'node:crypto'
 import type { NewEvent } from '@goethe/core'
 import { eventTimeArgument, futureTimeMsMax, timeMin, timeOfText } from '@goethe/core/internal'
 import { type Attributes, newEventOf } from '@goethe/extensions/cloudevents'
+import { compactJson, isJson } from '@goethe/protocol/text'
+
+const decoder = new TextDecoder()
 
 /**
  * The payload is the data, or the whole CloudEvent. A repetition may come in another mode, or with other attributes
@@ -22,9 +26,15 @@ export function eventOfCloudEvent(
     metadata,
     time: timeOf(attributes.get('time'), now),
     key: hashOf([String(attributes.get('source')), String(attributes.get('id'))]),
-    fingerprint: hashOf([type ?? '', hash('sha256', data), ...tags.toSorted()]),
+    fingerprint: hashOf([type ?? '', hash('sha256', withoutSpaces(data)), ...tags.toSorted()]),
     payload,
   }
+}
+
+/** Only the binary mode keeps the white space of JSON. */
+function withoutSpaces(data: Uint8Array): Uint8Array | string {
+  const text = isUtf8(data) ? decoder.decode(data) : ''
+  return isJson(text) ? compactJson(text) : data
 }
 
 /** The texts may be too long for a key, and may have control characters. */

@@ -140,7 +140,7 @@ describe('appending CloudEvents', () => {
     })
     const retry = placed.cloneWith({ traceparent: `00-${'1'.repeat(32)}-${'2'.repeat(16)}-01` })
     const other = placed.cloneWith({ source: '/other' })
-    await send(HTTP.binary(placed))
+    await send({ ...HTTP.binary(placed), body: JSON.stringify(placed.data, undefined, 2) })
     expect((await send(HTTP.structured(retry))).json).toMatchObject({ count: 0, repeated: true })
     expect((await send(batchOf(placed, other))).json).toMatchObject({ count: 1, repeated: false })
     const reused = other.cloneWith({ data: { item: 'Egmont' } })
