@@ -14,7 +14,6 @@ import { formatTime } from '../arguments/time.js'
 interface Options extends LogCommandOptions {
   prefix?: string
   names?: true
-  deadLetters?: true
 }
 
 export function topicsCommand(shell: Shell): Command {
@@ -23,13 +22,12 @@ export function topicsCommand(shell: Shell): Command {
     'List the topics with their number of events, size, times and last arrival.',
   )
     .option('-p, --prefix <text>', 'list only topics whose names start with this text')
-    .option('--dead-letters', 'also list each TOPIC/dead-letters of these topics')
     .option('--names', 'print only the names, one per line')
     .action(async (options: Options) => {
       const { output, signal } = shell
       await withLog(shell, options, { create: false }, async (log) => {
         const all: Listed[] = []
-        for await (const page of topicPages(log, options.prefix, options.deadLetters)) {
+        for await (const page of topicPages(log, options.prefix)) {
           signal.throwIfAborted()
           if (options.names) {
             await output.lines(page.map(escapeControls))

@@ -1,27 +1,41 @@
-/** Counts the dead letters that may go with a trim, so that the command can announce them. */
-import { type EventLogApi, isGoetheError } from '@goethe/core'
-import { letterTopicOf, originOf } from '@goethe/core/internal'
-import type { Removal } from './removal.js'
+/** Computes which dead letters a trim takes along, so that the command can announce them. */
+import { type EventLogApi, type PositionInput, isGoetheError, systemClock } from '@goethe/core'
+import {
+  exactTime,
+  followsSource,
+  isTimePosition,
+  lastOldLetter,
+  letterTopicOf,
+} from '@goethe/core/internal'
+import { type Removal, removalBefore } from './removal.js'
 
-/** The letters at the start of `SOURCE/dead-letters` whose originals are gone after the removal. Open ones may stay. */
-export async function countDueLetters(
+export interface LetterRemoval {
+  readonly topic: string
+  /** Undefined if the caller may not read the topic. */
+  readonly removal: Removal | undefined
+}
+
+/** Lists the dead-letter topics from which a trim of `source` removes events, or may do so. */
+export async function letterRemovals(
   log: EventLogApi,
   source: string,
-  { left }: Removal,
-): Promise<number> {
+  before: PositionInput,
+): Promise<LetterRemoval[]> {
+  if (!isTimePosition(before)) return []
   const topic = letterTopicOf(source)
   try {
-    if ((await log.describe(topic)).retention !== null) return 0
-    const goneThrough = (await log.describe(source)).last.sequence - left
-    let count = 0
-    for await (const letter of log.read(topic)) {
-      const origin = originOf(letter)
-      if (origin?.topic !== source || origin.sequence > goneThrough) break
-      count++
-    }
-    return count
+    const { retention } = await log.describe(topic)
+    if (!followsSource(retention, (await log.describe(source)).retention)) return []
+    const time = exactTime('before', before as Date | string, systemClock())
+    const last = await lastOldLetter(log.read(topic), source, time)
+    const removal = last && (await removalBefore(log, topic, last.sequence + 1))
+    const further = await letterRemovals(log, topic, before)
+    // Few dead letters have dead letters, so a mere possibility of those is no news.
+    const known = further.filter((one) => one.removal !== undefined)
+    return removal?.count ? [{ topic, removal }, ...known] : known
   } catch (error) {
-    if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return 0
+    if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return []
+    if (isGoetheError(error, 'GOETHE_FORBIDDEN')) return [{ topic, removal: undefined }]
     throw error
   }
 }

@@ -16,6 +16,7 @@ import {
   describeValue,
   exactTime,
   isTimePosition,
+  isUnaskedLetter,
   logOrderKey,
 } from '@goethe/core/internal'
 import { type LiveRequest, checkRequest, isKnownHttp1, resumeIdOf } from './live-request.js'
@@ -187,7 +188,7 @@ async function firstIdOf(events: EventBatches): Promise<bigint | undefined> {
   return undefined
 }
 
-/** A server of release 0.14 sends dead letters to a reader of '*'. A generator would not do, because its `return` waits for the next event. */
+/** Leaves out each `isUnaskedLetter`. A generator would not do, because its `return` waits for the next event. */
 function withoutLetters(topics: ReadTopics, events: EventBatches): EventBatches {
   const selector = checkReadTopics(topics)
   if (selector.type !== 'prefix') return events
@@ -197,7 +198,7 @@ function withoutLetters(topics: ReadTopics, events: EventBatches): EventBatches 
       for (;;) {
         const next = await all.next()
         if (next.done === true) return next
-        const value = next.value.filter((event) => selector.matches(event.topic))
+        const value = next.value.filter((event) => !isUnaskedLetter(selector, event))
         if (value.length > 0) return { done: false, value }
       }
     },

@@ -28,7 +28,8 @@ export interface Search {
   readonly tags?: readonly string[] | undefined
   readonly items?: readonly object[] | undefined
   readonly skips_copies?: true | undefined
-  readonly skips_letters?: boolean | undefined
+  /** For a read of a prefix, the default is true. */
+  readonly skips_letters?: false
   /** The search looks only at these events, in this order. */
   readonly ids?: readonly Id[] | undefined
 }

@@ -4,8 +4,6 @@ import type { TopicSelector } from '../api/read-api.js'
 import {
   type CheckedTopics,
   checkSelector,
-  wholeLog,
-  withLetters,
   readsTopic,
   topicsArgument,
 } from '../arguments/position.js'
@@ -34,7 +32,7 @@ interface Erasure {
 }
 
 export class KeptStates {
-  lastErasure: Erasure = { topics: wholeLog() }
+  lastErasure: Erasure = { topics: checkSelector('*') }
   readonly samples: CacheSamples = new CacheSamples()
   /** In the order of their last use. */
   readonly #states = new Map<string, Kept>()
@@ -128,7 +126,7 @@ export class KeptStates {
   noteErasure(selector: TopicSelector): void {
     let topics: CheckedTopics
     try {
-      topics = withLetters(checkSelector(selector))
+      topics = checkSelector(selector)
     } catch {
       // The call has erased nothing, and has its own error.
       return

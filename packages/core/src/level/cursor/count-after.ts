@@ -101,13 +101,10 @@ async function hasMoreTopics(store: Store, selector: Several, countMax: number):
   return false
 }
 
-async function* allTopics(store: Store, { prefix, matches }: Several): AsyncGenerator<string> {
+async function* allTopics(store: Store, { prefix }: Several): AsyncGenerator<string> {
   const { topics } = store.keyspaces
   const range = prefix === '' ? topics.range() : topics.rangeOf(prefix)
-  for await (const [key] of store.scan(range, { keysOnly: true })) {
-    const topic = topics.text(key)
-    if (matches(topic)) yield topic
-  }
+  for await (const [key] of store.scan(range, { keysOnly: true })) yield topics.text(key)
 }
 
 async function sequenceAfter(

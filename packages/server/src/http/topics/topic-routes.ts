@@ -84,7 +84,6 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
       after?: string
       trimmedAfter?: string
       deletedAfter?: string
-      deadLetters?: boolean
       limit?: number
     }
   }>(

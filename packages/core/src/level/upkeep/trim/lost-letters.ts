@@ -1,5 +1,4 @@
 /** Counts the dead letters that retention removes before anybody has retried or discarded them. */
-import type { LogEvent } from '../../../contract/api/log-event.js'
 import { replayConsumer } from '../../../contract/arguments/dead-letter-options.js'
 import { isGoetheError } from '../../../contract/errors.js'
 import { newCursorRecord } from '../../../contract/format/cursor-record.js'
@@ -27,10 +26,12 @@ export async function lostLetters(
   const losses = new Map<string, LostLetters>()
   const sameNameCursors = new SameNameCursors(context)
   try {
-    const isOpen = await openLetterTest(context, topic)
+    const notes = (await context.cursors.read(topic, replayConsumer)) ?? newCursorRecord
+    const settled = new SequenceRanges(notes.acknowledged)
     for await (const event of context.readUpToDamage(topic, undefined, afterId)) {
-      if (event.id > endId) break
-      if (!isOpen(event)) continue
+      const { id, sequence, attributes } = event
+      if (id > endId) break
+      if (sequence <= notes.sequence || settled.has(sequence) || isRedacted(attributes)) continue
       const origin = originOf(event)
       const topics = origin && (await ownerOf(sameNameCursors, origin))
       if (origin === undefined || topics === undefined) continue
@@ -44,15 +45,4 @@ export async function lostLetters(
     if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
   }
   return [...losses.values()]
-}
-
-/** Tells whether a dead letter of the topic is neither retried, discarded nor redacted. */
-export async function openLetterTest(
-  { cursors }: TrimContext,
-  topic: string,
-): Promise<(letter: LogEvent) => boolean> {
-  const notes = (await cursors.read(topic, replayConsumer)) ?? newCursorRecord
-  const settled = new SequenceRanges(notes.acknowledged)
-  return ({ sequence, attributes }) =>
-    sequence > notes.sequence && !settled.has(sequence) && !isRedacted(attributes)
 }
