@@ -40,7 +40,7 @@ export async function receive(
 export async function readingAt(
   log: EventLogApi,
   device: string,
-  time: TimeInput | 'latest',
+  time: TimeInput,
 ): Promise<Reading | undefined> {
   const match = { tags: [`device:${device}`] }
   const event = await log.seek('readings', time, { nearest: 'previous', match })

@@ -127,7 +127,12 @@ test('the health check refuses millions of unknown fields', async () => {
 test.for<[string, number, (at: number) => NewEvent, string?]>([
   ['the option time', 32_000, () => ({ payload: '' }), '2019-05'],
   ['their own times and keys', 18_000, (at) => ({ key: `${at}`, time: new Date(at) })],
-  ['times and tags', 12_000, (at) => ({ tags: [...'abcdef'].map((tag) => tag + at) }), '2019-05'],
+  [
+    'times and tags',
+    12_000,
+    (at) => ({ tags: 'abcdef'.split('').map((tag) => tag + at) }),
+    '2019-05',
+  ],
 ])('events with %s count for their memory', async ([topic, count, eventOf, time]) => {
   const eventsOf = (length: number) => Array.from({ length }, (_, at) => eventOf(at))
   const path = `/v1/topics/${topic}/events${time === undefined ? '' : `?time=${time}`}`

@@ -38,8 +38,10 @@ describe.skipIf(!hasPostgres)('the keys of events', () => {
       // Only the loop calls this function.
       if (isBatch) await rowsOf(`alter function ${log.schema}.refusal rename to unused`)
       const receipts = []
-      for (const call of calls)
-        receipts.push(isBatch ? log.append(...call) : await log.append(...call))
+      for (const call of calls) {
+        receipts.push(log.append(...call))
+        if (!isBatch) await receipts.at(-1)
+      }
       const result: unknown[] = [await Promise.all(receipts)]
       for (const table of ['stored_events', 'tags', 'time_totals'])
         result.push(await rowsOf(`select t::text from ${log.schema}.${table} t order by 1`))

@@ -4,9 +4,9 @@ import { RecordError, RecordWriter } from '../../contract/format/record.js'
 import { decodePart, encodePart, rangeMark } from '../labels/label-records.js'
 import { packRows, unpackRows } from './packed-rows.js'
 
-it('any rows come back as they were packed, and only with their number', () => {
+it('any rows come back as they were packed, and only with their number', async () => {
   const step = [0, 1, 0]
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint32Array({ minLength: 3 }), (given) => {
       const count = Math.floor(given.length / 3)
       const words = given.slice(0, 3 * count)
