@@ -13,6 +13,7 @@ import { InputError } from './input-error.js'
 import { withoutBrokenJson } from './json/json-lines.js'
 import { linesOf } from './lines/lines.js'
 import { recognizeText } from './json/recognized-text.js'
+import type { NamedColumn } from './tables/named-header.js'
 import { tableRecordsOf } from './tables/table-records.js'
 import { type TextOptions, describingBytesMax, lineBytesMax } from './records/text-options.js'
 import { bytesEncoding, utf8TextOf } from './bytes/utf8-text.js'
@@ -37,7 +38,7 @@ export interface InputOptions {
   /** The names of the columns of a table without a header. */
   columns?: readonly string[]
   /** A column that an option names. The first row with this name is the header. */
-  namedColumn?: string | undefined
+  namedColumn?: NamedColumn | undefined
   /** Gives the missing last cells of a row empty values. Default: such a row is an error. */
   allowShortRows?: boolean
   /** Takes quotation marks in a table as ordinary characters. Default: they quote values, as in CSV. */

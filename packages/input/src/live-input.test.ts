@@ -18,6 +18,17 @@ test.each<[string, InputOptions]>([
   expect(await next()).toEqual([row('at\\ntic')])
 })
 
+test.each([
+  ['at', 'at,00:30\n2026-01-01,4'],
+  ['data.at', 'id,data\n1,"{""at"":\n5}"'],
+  ['at_1', 'at,at\n5,6'],
+  ['index', ',n\n5,6'],
+])('an open pipe with the time in %s yields its first row at once', async (path, text) => {
+  const { input, next } = await pipe({ delimiter: ',', namedColumn: { path, hasDigits: true } })
+  input.write(`${text}\n`)
+  expect(await next()).toHaveLength(1)
+})
+
 test.concurrent.each<[string, InputOptions, string]>([
   ['', { format: 'csv' }, '--delimiter'],
   ['Sensor 7\n', { delimiter: ',' }, '--skip-lines'],

@@ -1,10 +1,12 @@
 /** Looks at the times of each file before anything is stored. A pipe cannot be read twice, so it gets no such look. */
-import type { EventLogApi } from '@goethe/core'
+import type { EventLogApi, LogEvent } from '@goethe/core'
 import { eventBytesMaxDefault } from '@goethe/core/internal'
 import {
   type EventOptions,
   type EventParser,
   InputError,
+  type InputEvent,
+  mayHaveBegunWith,
   openInput,
   recordsOf,
 } from '@goethe/input'
@@ -33,24 +35,23 @@ export async function backwardFilesOf(
   if (options.timeField === undefined) return backward
   for (const file of files) {
     if (await isPipe(file)) continue
-    const { isNewestFirst, topic } = await preview(shell, file, source)
+    const { isNewestFirst, first } = await preview(shell, file, source)
     if (!isNewestFirst) continue
     if (options.skip) throw skipError(file)
-    if (!(await continuesBackwards(log, topic!, options))) backward.add(file)
+    if (!(await continuesBackwards(log, first!, options))) backward.add(file)
   }
   return backward
 }
 
-/** `topic` is that of the first row. */
 async function preview(
   shell: Shell,
   file: string,
   { parser: own, options }: Source,
-): Promise<{ isNewestFirst: boolean; topic: string | undefined }> {
+): Promise<{ isNewestFirst: boolean; first: InputEvent | undefined }> {
   const parser = own.forPreview()
-  const checksHour = options.timeZone !== undefined && options.repeatedHour === undefined
-  const direction = new TimeDirection()
-  let topic: string | undefined
+  const checksHour = options.timeZone !== undefined && (options.repeatedHour ?? 'order') === 'order'
+  const direction = new TimeDirection(options)
+  let first: InputEvent | undefined
   /** How many more rows are bad than good. */
   let badLead = 0
   const written = {
@@ -70,7 +71,7 @@ async function preview(
       for (const record of records) {
         try {
           const event = parser.parse(record)
-          topic ??= event.topic
+          first ??= event
           direction.add(event.time!, parser.hasDoubtfulTime, record.place)
           badLead--
         } catch (error) {
@@ -87,26 +88,29 @@ async function preview(
   } finally {
     progress?.stop()
   }
-  if (checksHour) direction.checkRepeatedHour(options)
-  return { isNewestFirst: direction.isNewestFirst, topic }
+  if (checksHour) direction.checkRepeatedHour()
+  return { isNewestFirst: direction.isNewestFirst, first }
 }
 
 /**
- * Whether the import continues one that has stored the newest row first, as release 0.14 and a pipe do. It then keeps
- * that order, because it knows a trimmed or edited row by its place.
+ * Whether the import continues one that has stored this file from its top, as release 0.14 and a pipe do. It then keeps
+ * that order, because it knows a trimmed or edited row by its place. A later file begins with another row.
  */
 async function continuesBackwards(
   log: EventLogApi | undefined,
-  topic: string,
+  first: InputEvent,
   { resume, resumeAfter, keyField }: Source['options'],
 ): Promise<boolean> {
   if (log === undefined || keyField !== undefined || (resume ?? resumeAfter) === undefined)
     return false
   const direction = new TimeDirection()
   const from = { after: resumeAfter ?? 0n }
-  for await (const { time } of log.read(topic, { from, limit: stepsMax }))
-    direction.add(BigInt(time.getTime()))
-  return direction.mostlyFalls
+  let start: LogEvent | undefined
+  for await (const event of log.read(first.topic, { from, limit: stepsMax })) {
+    start ??= event
+    direction.add(BigInt(event.time.getTime()))
+  }
+  return direction.mostlyFalls && mayHaveBegunWith(first, start!, await log.describe(first.topic))
 }
 
 function skipError(file: string): InputError {

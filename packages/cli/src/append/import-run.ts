@@ -48,7 +48,7 @@ export function planOf(
   log: EventLogApi | undefined,
   { options, parser }: EventSource & { options: PlanOptions },
 ): ImportPlan {
-  const { resume = false, resumeAfter, add = false, allowChanged, sort = false } = options
+  const { resume = false, resumeAfter, add = false, allowChanged } = options
   return new ImportPlan(log, {
     resume,
     resumeAfter,
@@ -57,8 +57,6 @@ export function planOf(
     hasTimeInPayload: options.timeField !== undefined && parser.storesWholeRecords,
     storesWholeRecords: parser.storesWholeRecords,
     onNote: (note) => notes.line(note),
-    // Sorted events come long after their rows were parsed.
-    adviceOnOrder: () => (sort ? undefined : parser.adviceOnOrder),
   })
 }
 

@@ -16,6 +16,7 @@ import {
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
 import { backwardFilesOf } from './file-preview.js'
+import { isPipe } from './is-pipe.js'
 import { type LeftOutRows, checkLeftOut } from './left-out-rows.js'
 import { checkPayloadSize } from './refused-rows.js'
 import { joinedRowsAdvice, largeValueAdvice, skipAdvice, withAdvice } from './row-advice.js'
@@ -108,7 +109,8 @@ async function readFile(
   const { log, leftOut } = sink
   let seen = 0
   let skipped = 0
-  const direction = new TimeDirection()
+  const direction = new TimeDirection(options)
+  const isUnchecked = !options.sort && options.timeZone !== undefined && (await isPipe(file))
   // Where a bad row does not end the reading, the reader passes on long lines, and `eventOf` refuses them unparsed.
   const goesOn = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
   const limitOf = async (): Promise<number> =>
@@ -128,11 +130,15 @@ async function readFile(
     onLargeValue: goesOn ? onLargeValue : undefined,
     onBadRow: (error: InputError, row: BadRow) => passUnreadableRow(sink, error, row),
   }
+  const follow = (event: InputEvent | undefined, { place }: InputRecord): void => {
+    if (event?.time !== undefined) direction.add(event.time, parser.hasDoubtfulTime, place)
+  }
   const eventOf = (record: InputRecord): InputEvent | undefined => {
     try {
       checkPayloadSize(record, payloadBytesMax)
       const event = parser.parse(record)
       leftOut?.check(event, record.place)
+      follow(event, record)
       return event
     } catch (error) {
       passUnreadableRow(sink, error, record)
@@ -145,7 +151,7 @@ async function readFile(
       if (options.leftOut !== undefined) return
       sink.onSkippedBadRow?.()
     }
-    if (!leftOut && options.repeatedHour !== undefined) parseSkipped(parser, record)
+    if (!leftOut && options.timeZone !== undefined) follow(parseSkipped(parser, record), record)
     if (++skipped === skip) checkLeftOut(options.leftOut, leftOut)
   }
   try {
@@ -158,8 +164,7 @@ async function readFile(
         }
         const event = eventOf(record)
         if (event === undefined) continue
-        if (event.time !== undefined)
-          direction.add(event.time, parser.hasDoubtfulTime, record.place)
+        if (isUnchecked) direction.checkLastRow()
         try {
           const adding = sink.add(event, record.place)
           if (adding !== undefined) await adding
@@ -176,8 +181,8 @@ async function readFile(
     progress?.stop()
   }
   // A sort has stored nothing yet.
-  if (options.sort) direction.checkRepeatedHour(options)
-  await shell.notes.lines(direction.notesOn(nameOfInput(file), options))
+  if (options.sort) direction.checkRepeatedHour()
+  await shell.notes.lines(direction.notesOn(nameOfInput(file)))
 }
 
 async function readBackwards(
@@ -196,11 +201,12 @@ async function readBackwards(
 }
 
 /** A time in the repeated hour depends on the rows above it, also on skipped ones. Those may be bad rows. */
-function parseSkipped(parser: EventParser, record: InputRecord): void {
+function parseSkipped(parser: EventParser, record: InputRecord): InputEvent | undefined {
   try {
-    parser.parse(record)
+    return parser.parse(record)
   } catch (error) {
     if (!(error instanceof InputError)) throw error
+    return undefined
   }
 }
 

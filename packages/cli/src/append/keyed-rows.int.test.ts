@@ -105,3 +105,21 @@ test('a dry run names the rows that a schema refuses, as the import does', async
   expect((await goethe(line, input)).stderr).toMatch(/goethe: Line 3 .*data.wh: no number/)
   expect(await days()).toBe('1')
 })
+
+test.for([
+  [(row: any) => ({ wh: Number(row.wh), id: row.id, at: row.at }), 'is already', '--resume'],
+  [(row: any) => ({ kwh: row.wh / 1000 }), 'may be imported', '--resume --allow-changed'],
+] as const)('the output of a schema is not imported twice (%#)', async ([change, fault, more]) => {
+  const validate = (row: any) => ({ value: 'kwh' in row ? row : change(row) })
+  await using log = await memoryLog()
+  const checked = withSchemas(log, {
+    Read: { '~standard': { version: 1, vendor: 'own', validate } },
+  })
+  await using server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
+  place = ['--server', `goethe://127.0.0.1:${server.addresses.grpc.port}`]
+  const line = `import --topic a ${dated} --type Read`
+  await goethe(line, table('1:1.50 2:5'))
+  expect((await goethe(line, table('1:1.50 2:5 3:5'))).stderr).toContain(fault)
+  await goethe(`${line} ${more}`, table('1:1.50 2:5 3:5'))
+  expect(await days()).toBe('1 2 3')
+})

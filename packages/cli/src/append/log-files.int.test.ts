@@ -95,7 +95,7 @@ describe('the repeated hour', () => {
 
   test('the error names the option with which the import continues', async () => {
     expect((await load(halfHours)).stderr).toMatch(
-      /goethe: Line 5 .*\n.* pass --repeated-hour order\. .*--repeated-hour earlier\n$/,
+      /goethe: Line 5 .*\n.*Pass --repeated-hour order if .*--repeated-hour earlier\n$/,
     )
     await load(halfHours, '--resume --repeated-hour order')
     expect(await clocks()).toBe(halfHoursInUtc)

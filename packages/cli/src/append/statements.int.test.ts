@@ -46,6 +46,17 @@ describe('--number-field', () => {
     expect((await stored('payload')).join(' ')).toBe(payloads)
   })
 
+  test('knows the rows that are stored as text, and the other way round', async () => {
+    const rows = ['at;id;n', '2026-01-01;007;1.234,50 €', '2026-01-01;8;', '2026-01-02;9;2']
+    await load([rows[0]!, '2025-01-01;1;1', ...rows.slice(1, 3)])
+    await goethe(wordsOf('trim a --before seq:2 --yes'))
+    for (const more of ['', '--key-field id'])
+      expect((await load(rows, `--number-field n ${more}`)).stderr).toContain('already imported')
+    await load(rows, '--number-field n --resume')
+    await load([rows[0]!, '2026-01-01;7;1.234,50 €', ...rows.slice(1)], '--resume --add')
+    expect((await stored('payload')).map((json) => JSON.parse(json).id).join()).toBe('007,8,9,7')
+  })
+
   test('drops the sign of a currency, unless the field has several', async () => {
     const rows = ['at;n', '2026-01-01;-$5', '2026-01-02;($1,250.00)', '2026-01-03;5,00 €']
     expect((await load(rows, '--number-field n --data-field n')).stderr).toMatch(/Line 4 .* has €/)
@@ -66,10 +77,16 @@ describe('--number-field', () => {
 test.for([
   Array.from({ length: 40 }, (_, at) => `Notice ${at}: "no receipt`),
   ['sep=;', 'Account;Giro', 'at;30.04.2025', '', 'Balance;1,50;EUR'],
+  ['Account;17', 'at;3 May 2024', 'Owner;Lotte', 'Sorted by;at', ''],
 ])('the row with a named column is the header (%#)', async (above) => {
   const { stderr } = await load([...above, 'at;shop', '2026-01-01;Bakery, Inc.'])
   expect(stderr).toContain(`Line ${above.length + 1} of`)
   expect(await stored('payload')).toEqual(['{"at":"2026-01-01","shop":"Bakery, Inc."}'])
+})
+
+test('a tab beside each quoted value is no delimiter', async () => {
+  await load(['"at"\t;"n"\t;"x"', '"2026-01-01"\t;"1,5"\t;"a"'], '--data-field x')
+  expect(await stored('payload')).toEqual(['a'])
 })
 
 test.for([1, 30])('a format is proposed after %d other bad rows', async (count) => {
@@ -100,6 +117,11 @@ describe('a file with its newest row first', () => {
     expect(await days()).toBe('5 4 3 2')
   })
 
+  test('is stored oldest first after an earlier file that was not', async () => {
+    for (const rows of ['2 1', '4 3 2 1']) await load(table(rows), '--resume')
+    expect(await days()).toBe('2 1 3 4')
+  })
+
   test('is continued by an append only in a named order', async () => {
     const file = await fileOf(table('4 3 2 1'))
     const words = ['append', 'a', '--lines', file, '--time-field', 'at', '--skip', '1']
@@ -121,6 +143,8 @@ test.for([
   ],
   ['01:30 02:30 02:00 03:00', 'order', '23:30 00:30 01:00 02:00'],
   ['01:00 02:00 02:00 03:00', 'series', '23:00 00:00 01:00 02:00'],
+  ['00:00 01:00 01:00 02:00 02:00', 'series', '22:00 23:00 23:00 00:00 01:00'],
+  ['02:00 02:00 03:00', 'series', '00:00 01:00 02:00'],
   ['03:00 02:00 02:00 01:00', 'series --newest-first', '23:00 00:00 01:00 02:00'],
 ] as const)(
   'a file with the times %s is refused until it has a rule',
@@ -134,3 +158,18 @@ test.for([
     expect((await stored('time')).map((time) => time.slice(11, 16)).join(' ')).toBe(instants)
   },
 )
+
+test.for([
+  ['01:00 02:00 02:00 03:00', '', '23:00 00:00'],
+  ['01:00 02:00 02:00 03:00', '--repeated-hour order', '23:00 00:00'],
+  ['01:30 02:00 02:30 02:00', '', '23:30 00:00 00:30'],
+  ['03:00 02:30 02:00 02:30', '', ''],
+] as const)('a pipe with %s stops before the second pass %s', async ([clocks, more, instants]) => {
+  const input = ['at,n', ...clocks.split(' ').map((clock) => `2024-10-27 ${clock},1`)].join('\n')
+  const line = `append a --format csv --time-field at --time-zone Europe/Berlin ${more}`
+  const { stderr } = await goethe(wordsOf(line), input)
+  expect(stderr).toContain('Pass --repeated-hour')
+  if (instants !== '')
+    expect(await runGoethe(printedCommand(stderr)!, { input })).toMatchObject({ code: 1 })
+  expect((await stored('time')).map((time) => time.slice(11, 16)).join(' ')).toBe(instants)
+})

@@ -1,10 +1,16 @@
 import { type EventOptions, InputError } from '@goethe/input'
 
+const hourNs = 3_600_000_000_000n
+
 /** Hourly readings are at most this far apart, while each repeated time counts as the earlier instant. */
-const gapNsMax = 2n * 3_600_000_000_000n
+const gapNsMax = 2n * hourNs
+
+/** The interval of a meter is a multiple of five minutes. */
+const intervalUnitNs = hourNs / 12n
 
 /** Follows the times of an input, to tell which way it runs, and whether it passes the repeated hour twice. */
 export class TimeDirection {
+  readonly #options: EventOptions
   #last: bigint | undefined
   #isInRepeatedHour = false
   /** The steps within the repeated hour do not count. */
@@ -13,27 +19,54 @@ export class TimeDirection {
   /** How many rows in succession have the last time, and the most that have had a time outside of that hour. */
   #run = 0
   #runMax = 0
-  /** Whether the rows with the last time are near those before them. */
-  #isDense = false
-  /** The first places at which the time rises and falls within that hour, and its most rows with one time. */
-  readonly #hour: { rise?: string; fall?: string; runMax: number; runEnd?: string } = { runMax: 0 }
+  #previousRun = Infinity
+  /** The rows of a meter's interval before the last time. One time may be doubled, so it is the lesser of two counts. */
+  #runBefore: number | undefined
+  /** The last step that was not zero. */
+  #step = 0n
+  #place = ''
+  /** The first places within that hour at which the time rises, falls, and has more rows than its neighbour. */
+  readonly #hour: { rise?: string; fall?: string; doubled?: string } = {}
 
-  /** `isDoubtful` is true if the clocks show the time twice, and no option says which instant it means. */
+  constructor(options: EventOptions = {}) {
+    this.#options = options
+  }
+
+  /** `isDoubtful` is true if the clocks show the time twice, and the options may not tell which instant it means. */
   add(time: bigint, isDoubtful = false, place = ''): void {
     const step = time - (this.#last ?? time)
-    const hour = this.#hour
-    if (step !== 0n) this.#isDense = step <= gapNsMax && step >= -gapNsMax
-    if (isDoubtful && this.#isInRepeatedHour && this.#isDense) {
-      if (step > 0n) hour.rise ??= place
-      if (step < 0n) hour.fall ??= place
-    } else if (step > 0n) this.#rises++
-    else if (step < 0n) this.#falls++
-    this.#run = step === 0n ? this.#run + 1 : 1
+    if (step !== 0n) this.#takeStep(step, isDoubtful, place)
+    this.#run++
     if (!isDoubtful) this.#runMax = Math.max(this.#runMax, this.#run)
-    else if (this.#isDense && this.#run > hour.runMax)
-      Object.assign(hour, { runMax: this.#run, runEnd: place })
+    else if (this.#run > (this.#runBefore ?? Infinity)) this.#hour.doubled ??= place
     this.#last = time
+    this.#place = place
     this.#isInRepeatedHour = isDoubtful
+  }
+
+  #takeStep(step: bigint, isDoubtful: boolean, place: string): void {
+    const hour = this.#hour
+    const unitNs = this.#goesByOrder ? hourNs : intervalUnitNs
+    const isInterval = isNear(step) && step % unitNs === 0n
+    if (isDoubtful && this.#isInRepeatedHour && isNear(step)) {
+      hour[step > 0n ? 'rise' : 'fall'] ??= place
+      // With several times in the hour, their order tells the passes apart.
+      if (this.#goesByOrder) delete hour.doubled
+    } else {
+      if (step > 0n) this.#rises++
+      else this.#falls++
+      // Readings that begin within the hour have their only neighbour after it.
+      if (this.#isInRepeatedHour && isInterval && this.#run > 1 && !isNear(this.#step))
+        hour.doubled ??= this.#place
+    }
+    this.#runBefore = isInterval ? Math.min(this.#run, this.#previousRun) : undefined
+    this.#previousRun = isInterval ? this.#run : Infinity
+    this.#run = 0
+    this.#step = step
+  }
+
+  get #goesByOrder(): boolean {
+    return this.#options.repeatedHour === 'order'
   }
 
   /** How often the time has changed. */
@@ -51,28 +84,51 @@ export class TimeDirection {
   }
 
   /** Throws if the rows show both passes of the repeated hour, because those of the second would be an hour early. */
-  checkRepeatedHour({ newestFirst = false }: EventOptions): void {
-    const { rise, fall, runMax, runEnd } = this.#hour
+  checkRepeatedHour(): void {
+    const { rise, fall, doubled } = this.#hour
     const turn = this.steps === 0 ? rise && fall : this.mostlyFalls ? rise : fall
-    const isDoubled = this.#runMax > 0 && runMax >= 2 * this.#runMax
-    const place = turn ?? (isDoubled ? runEnd : undefined)
-    if (place === undefined) return
-    const direction = this.mostlyFalls && !newestFirst ? ' --newest-first' : ''
-    const rule =
-      turn === undefined
-        ? `series${direction} if each topic has one row for each time; for several meters, also pass --topic-field`
-        : `order${direction} if the order of the rows tells the two passes apart`
-    throw new InputError(
+    if (turn !== undefined && !this.#goesByOrder) throw this.#hourError(turn, 'order', true)
+    if (doubled !== undefined) throw this.#hourError(doubled, 'series', true)
+  }
+
+  /** For a pipe, whose later rows are not known. Throws if the last row may belong to the second pass of that hour. */
+  checkLastRow(): void {
+    const { doubled } = this.#hour
+    if (!this.#isInRepeatedHour && doubled !== undefined)
+      throw this.#hourError(doubled, 'series', true)
+    if (!this.#isInRepeatedHour) return
+    const isFirstTime = this.#step === 0n && !this.#goesByOrder
+    if (this.#run > (this.#runBefore ?? (isFirstTime ? 1 : Infinity)))
+      throw this.#hourError(this.#place, 'series', false)
+    // Rows that run backwards begin with the second pass.
+    const hasOrder = this.steps === 0 || this.#rises !== this.#falls
+    if (hasOrder && this.#step < 0n && isNear(this.#step)) {
+      const isHourly = this.mostlyFalls && this.#step === -gapNsMax
+      throw this.#hourError(this.#place, isHourly ? 'series' : 'order', this.mostlyFalls)
+    }
+  }
+
+  #hourError(place: string, rule: 'order' | 'series', concernsAllRows: boolean): InputError {
+    const mustTurn = this.mostlyFalls && !this.#options.newestFirst
+    const condition =
+      rule === 'series'
+        ? 'each topic has one row for each time; for several meters, also pass --topic-field'
+        : 'the order of the rows tells the two passes apart'
+    const onSkip = mustTurn
+      ? '--newest-first makes --skip count from the other end, so continue a stopped append with goethe import --resume. '
+      : ''
+    return new InputError(
       `${place} has a time that the clocks show twice, and the input seems to have both passes of that hour`,
       {
-        advice: `Pass --repeated-hour ${rule}. If each such time means the earlier instant, or if you continue an import without that option, pass --repeated-hour earlier`,
-        concernsAllRows: true,
+        advice: `Pass --repeated-hour ${rule}${mustTurn ? ' --newest-first' : ''} if ${condition}. ${onSkip}If each such time means the earlier instant, or if you continue an import without that option, pass --repeated-hour earlier`,
+        concernsAllRows,
       },
     )
   }
 
   /** Tells of an input that runs the other way than the options say, because its events end up reversed in the log. */
-  notesOn(name: string, { sort = false, newestFirst = false }: EventOptions): string[] {
+  notesOn(name: string): string[] {
+    const { sort = false, newestFirst = false } = this.#options
     const [rises, falls] = [this.#rises > 0, this.#falls > 0]
     if (!sort) {
       if (rises || !falls) return []
@@ -87,4 +143,8 @@ export class TimeDirection {
         : `${name} has its newest event first, but --sort keeps the order of events with the same time. To reverse those too, pass --newest-first`,
     ]
   }
+}
+
+function isNear(step: bigint): boolean {
+  return step !== 0n && step <= gapNsMax && step >= -gapNsMax
 }

@@ -11,6 +11,7 @@ import { type RecordParser, recordParser } from './line-events.js'
 import { exportedRecordParser, noteOfWrittenEvent, writtenEventParser } from './written-events.js'
 import { InputError } from '../input-error.js'
 import { checkJsonDepth } from '../json/json-depth.js'
+import type { NamedColumn } from '../tables/named-header.js'
 import { repeatedHourRules } from '../times/local-times.js'
 import { NumberFields, type NumberOptions } from './number-fields.js'
 import { bytesEncoding } from '../bytes/utf8-text.js'
@@ -51,7 +52,7 @@ export class EventParser {
   /** True if each record becomes a payload as it is. */
   readonly storesWholeRecords: boolean = false
   /** A column that an option names, and so a table's header has. */
-  readonly namedColumn: string | undefined
+  readonly namedColumn: NamedColumn | undefined
   readonly #fields: AttributeFields | undefined
   readonly #numbers: NumberFields | undefined
   readonly #times: FieldTimes
@@ -87,14 +88,16 @@ export class EventParser {
     if (timeField === undefined) checkNoSort(options, 'Pass --time-field FIELD')
     this.#fields = hasAttributeFields(options) ? new AttributeFields(options) : undefined
     this.#numbers = options.numberField && new NumberFields(options)
-    this.namedColumn = [
-      timeField?.split(',')[0]!.trim(),
+    const path = [
+      timeField,
       options.keyField?.[0],
       options.numberField?.[0],
       dataField,
       topic === undefined ? topicField : undefined,
       this.#fields?.paths[0],
     ].find((name) => name !== undefined)
+    const hasDigits = path === timeField || path === options.numberField?.[0]
+    this.namedColumn = path === undefined ? undefined : { path, hasDigits }
     let hasQuotedJson = false
     let hasUnnumberedTopic = false
     const parse = recordParser({
@@ -136,13 +139,7 @@ export class EventParser {
     return new EventParser(options, { ...this.#context, onNote: async () => {} })
   }
 
-  /** Says what to do if the last event lies before the previous one only because of a change of the clocks. */
-  get adviceOnOrder(): string | undefined {
-    if (!this.#times.hasGoneBack) return undefined
-    return 'The clocks show this hour twice. If the row belongs to its second pass, pass --repeated-hour order. If each such time means the first pass, pass --repeated-hour earlier'
-  }
-
-  /** Whether the clocks show the time of the last event twice, and no option says which instant it means. */
+  /** Whether the clocks show the time of the last event twice, and the options may not tell which instant it means. */
   get hasDoubtfulTime(): boolean {
     return this.#times.isDoubtful
   }

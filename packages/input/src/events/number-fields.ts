@@ -3,7 +3,13 @@ import { elementsOfJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import { InputError } from '../input-error.js'
 import type { InputRecord } from '../records/input-record.js'
 import { type JsonObject, describeField, namesOfPath, valueAt } from './json-fields.js'
-import { type DecimalMark, decimalMarks, numberOf } from './written-number.js'
+import {
+  type DecimalMark,
+  currencySign,
+  decimalMarks,
+  numberLengthMax,
+  numberOf,
+} from './written-number.js'
 import { wrongField } from './wrong-field.js'
 
 export interface NumberOptions {
@@ -16,12 +22,6 @@ export interface NumberOptions {
 type Change = readonly [names: readonly string[], json: string]
 
 const rowFault = 'no valid number'
-
-/** A sign such as $ or €, before or after all digits. */
-const currencySign = /(?<!\d.*)\p{Sc}\s?|\s?\p{Sc}(?!.*\d)/u
-
-/** No number in a table is nearly as long. */
-const lengthMax = 1000
 
 export class NumberFields {
   readonly #paths: readonly string[]
@@ -73,7 +73,7 @@ export class NumberFields {
   #jsonOf(found: unknown, path: string, { place }: InputRecord): string {
     const written = typeof found === 'string' ? found.trim() : undefined
     if (written === '') return 'null'
-    const isShort = written !== undefined && written.length <= lengthMax
+    const isShort = written !== undefined && written.length <= numberLengthMax
     const [sign = ''] = (isShort ? currencySign.exec(written) : undefined) ?? []
     const text = isShort ? written.replace(sign, '') : undefined
     const [withPoint, withComma] = decimalMarks.map((mark) =>

@@ -1,7 +1,9 @@
 /** Compares the rows of an input with the events of a log. Times count to the millisecond, as the log keeps them. */
 import { hash } from 'node:crypto'
 import { msOfTime } from '@goethe/core/internal'
+import { textOf } from '@goethe/protocol/text'
 import type { InputEvent } from './new-event.js'
+import { isSameValue, outlineOf, valueOf } from './same-values.js'
 
 /** What a row and an event have in common. */
 type Content = Pick<InputEvent, 'payload' | 'attributes'>
@@ -11,11 +13,42 @@ export function millisecondOf(time: bigint): number {
 }
 
 export function hasSamePayload(one: Content, other: Content): boolean {
-  return Buffer.compare(one.payload, other.payload) === 0
+  if (Buffer.compare(one.payload, other.payload) === 0) return true
+  const [text, otherText] = [textOf(one.payload), textOf(other.payload)]
+  if (text === undefined || otherText === undefined) return false
+  const [value, otherValue] = [valueOf(text), valueOf(otherText)]
+  if (typeof value === 'string' && typeof otherValue === 'string') return value === otherValue
+  // The text of a single cell, such as 1.250, may only look like JSON.
+  return (
+    isSameValue(value, otherValue) || isSameValue(text, otherValue) || isSameValue(value, otherText)
+  )
 }
 
-export function hasSameContent(one: Content, other: Content): boolean {
-  return hasSamePayload(one, other) && attributesText(one) === attributesText(other)
+export function hasSameContent(row: Content, event: Content): boolean {
+  const [tags, stored] = [row.attributes?.tags ?? [], event.attributes?.tags ?? []]
+  return (
+    row.attributes?.type === event.attributes?.type &&
+    // A schema adds the tags that it declares.
+    (isSchemaOutput(event) || tags.length === stored.length) &&
+    tags.every((tag) => stored.includes(tag)) &&
+    hasSamePayload(row, event) &&
+    isSameValue(ownMetadataOf(row), ownMetadataOf(event))
+  )
+}
+
+/** Whether the payload is what a schema has made of the given one. */
+export function isSchemaOutput({ attributes }: Content): boolean {
+  return attributes?.metadata?.['schemaoutput'] !== undefined
+}
+
+/** Like `digestOf`, but it is equal for all that `hasSameContent` accepts, and for a few others. */
+export function roughDigestOf(timeMs: number, content: Content, withTags: boolean): number {
+  const { payload, attributes } = content
+  const text = textOf(payload)
+  if (text === undefined) return digestOf(timeMs, content)
+  const labels = JSON.stringify([attributes?.type, withTags && (attributes?.tags.toSorted() ?? [])])
+  const outline = labels + outlineOf([valueOf(text), ownMetadataOf(content)])
+  return digestOf(timeMs, { payload: Buffer.from(outline) })
 }
 
 /** Returns 52 bits of a hash of the time and the content. A number takes less memory than a text. */
@@ -28,6 +61,13 @@ export function digestOf(timeMs: number, content: Content): number {
 export function digestOfKeyed({ payload, attributes }: Content): number {
   const labels = JSON.stringify([attributes?.type, attributes?.tags.toSorted() ?? []])
   return digestOf(0, { payload: Buffer.concat([Buffer.from(labels), payload]) })
+}
+
+/** Leaves out the fields that schemas write. */
+function ownMetadataOf({ attributes }: Content): unknown {
+  const members = Object.entries(attributes?.metadata ?? {})
+  const own = members.filter(([name]) => !/^schema(output|fields|Version)$/.test(name))
+  return valueOf(JSON.stringify(Object.fromEntries(own)))
 }
 
 /** The order of the members of the metadata does not count. */

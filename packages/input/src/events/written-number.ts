@@ -7,6 +7,12 @@ export type DecimalMark = (typeof decimalMarks)[number]
 /** A sign before or after the number, or the parentheses in which accountants put a negative one. */
 const signed = /^(?:\((.+)\)|[-−]\s?(.+)|(.*\d)\s?[-−]|\+\s?(.+)|(.*\d)\s?\+)$/
 
+/** A sign such as $ or €, before or after all digits. */
+export const currencySign = /(?<!\d.*)\p{Sc}\s?|\s?\p{Sc}(?!.*\d)/u
+
+/** No number in a table is nearly as long. */
+export const numberLengthMax = 1000
+
 /** Thousands have groups of three digits. In India, only the last group has three. */
 function formWith(mark: DecimalMark): RegExp {
   const separator = String.raw`[${mark === '.' ? ',' : '.'}'’ \u00a0\u2009\u202f]`

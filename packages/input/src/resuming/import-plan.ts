@@ -3,7 +3,6 @@
  * append it a second time. An import stores nothing but its events, so the plan compares the input with the log.
  */
 import { type EventLogApi, type TopicDescription, isGoetheError } from '@goethe/core'
-import { dateText } from '../times/field-time.js'
 import { type ComparisonOptions, ImportedEvents } from './imported-events.js'
 import { InputError } from '../input-error.js'
 import type { InputEvent } from '../events/new-event.js'
@@ -12,7 +11,6 @@ import { refusingRepeats } from './repeated-rows.js'
 import { StoredRows } from './stored-rows.js'
 import { refusingUnkeyed } from './unkeyed-rows.js'
 import { mayBeTrimmed, resumeAdvice, trimError } from './trimmed-rows.js'
-import { timeMin } from '@goethe/core/internal'
 
 interface ImportPlanOptions extends ComparisonOptions {
   /** The log may have events from an earlier run of this import. */
@@ -25,8 +23,6 @@ interface ImportPlanOptions extends ComparisonOptions {
   storesWholeRecords?: boolean | undefined
   /** Gets a note about a result that the user may not intend, before the next event is appended. */
   onNote?: (note: string) => Promise<void>
-  /** Returns advice if the time of the last event goes back only because the clocks have changed. */
-  adviceOnOrder?: () => string | undefined
 }
 
 /** Takes the next row of a topic, and tells whether the log has it. */
@@ -48,8 +44,6 @@ export class ImportPlan {
   readonly #topics = new Map<string, TopicProgress>()
   readonly #imported: ImportedEvents[] = []
   readonly #noted = new Set<'present' | 'doubt'>()
-  #lastTime = timeMin
-  #isSorted = true
 
   /** Without a log, the plan is that of an import into a new one. */
   constructor(log: EventLogApi | undefined, options: ImportPlanOptions) {
@@ -66,7 +60,6 @@ export class ImportPlan {
     const needsNote = event.time === undefined && !this.#noted.has('present')
     if (topic === undefined || topic.has !== undefined || needsNote)
       return this.#compare(event, place, topic)
-    this.#checkOrder(event, place)
     return topic.sequence++
   }
 
@@ -79,7 +72,6 @@ export class ImportPlan {
     const topic = known ?? (await this.#begin(event))
     if (await topic.has?.(event, place)) {
       this.skipped++
-      this.#goesBackFirst(event)
       // The earlier run has had this note.
       this.#noted.add('present')
       return undefined
@@ -88,7 +80,6 @@ export class ImportPlan {
       const note = `${place} gets the present time, as does each event without a time of its own. To keep the times of the input, name their field with --time-field`
       await this.#noteOnce('present', note)
     }
-    this.#checkOrder(event, place)
     return topic.sequence++
   }
 
@@ -147,22 +138,6 @@ export class ImportPlan {
     this.#noted.add(kind)
     await this.#options.onNote?.(note)
   }
-
-  /** A sorted input that goes back when the clocks do has reached the second pass of that hour, so its time is wrong. */
-  #checkOrder(event: InputEvent, place: string): void {
-    const advice = this.#goesBackFirst(event) ? this.#options.adviceOnOrder?.() : undefined
-    if (advice === undefined) return
-    const fault = `${place} has the time ${dateText(event.time!)}, which is before that of the row above it`
-    throw new InputError(fault, { advice })
-  }
-
-  /** Takes each event. Returns true for the first one that is older than the one before it. */
-  #goesBackFirst({ time }: InputEvent): boolean {
-    if (time === undefined || !this.#isSorted) return false
-    this.#isSorted = time >= this.#lastTime
-    this.#lastTime = time
-    return !this.#isSorted
-  }
 }
 
 function refusingTrimmed(stored: TopicDescription, has: RowTest): RowTest {
@@ -179,6 +154,7 @@ function equalRowTest(log: EventLogApi, stored: TopicDescription, afterId: bigin
   return async (row, place) => {
     if (row.time !== undefined) {
       const sequence = await rows.take(row, millisecondOf(row.time))
+      if (sequence === undefined) rows.refuseIfTransformed(row, millisecondOf(row.time), place)
       return sequence !== undefined && !rows.isExpired(sequence)
     }
     throw new InputError(

@@ -40,6 +40,7 @@ export function refusingRepeats(
       (await rows.take(row, timeMs)) ?? (isFirst ? await findFirst(row, timeMs) : undefined)
     isFirst = false
     if (sequence === undefined) {
+      rows.refuseIfTransformed(row, timeMs, place)
       if (mayBeTrimmed(stored, row)) throw trimError(stored, place, trimAdvice)
       return false
     }

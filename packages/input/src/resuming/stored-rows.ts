@@ -8,12 +8,18 @@ import type { EventLogApi, LogEvent, ReadOptions, TopicDescription } from '@goet
 import { earliestTimeMs, futureTimeMsMax } from '@goethe/core/internal'
 import type { InputEvent } from '../events/new-event.js'
 import { digestOf, millisecondOf } from '../events/row-content.js'
+import { InputError } from '../input-error.js'
+import { RewrittenRows } from './rewritten-rows.js'
 
 /** A period has at least this many events, unless it is the last one. */
 const periodEventsMin = 5000
 
 interface Period {
   readonly startMs: number
+  /** The earliest and the latest time of its events. */
+  span?: readonly [number, number]
+  /** It takes a second reading, so it is made only when a row within the span has no event with its bytes. */
+  rewritten?: RewrittenRows
   /** The sequences of the events that no row has taken, by their digests. Several are in descending order. */
   sequences?: Map<number, number | number[]>
 }
@@ -26,6 +32,7 @@ export class StoredRows {
   readonly #endMs: number
   readonly #expired = new Set<number>()
   #periods: Period[] | undefined
+  #hasFoundRow = false
 
   /** Only the events after `afterId` count, up to the last one of the description. */
   constructor(log: EventLogApi, stored: TopicDescription, afterId: bigint) {
@@ -44,7 +51,30 @@ export class StoredRows {
     if (period === undefined) return undefined
     const sequences = (period.sequences ??= await this.#load(period, periods[index + 1]))
     if (sequences.size === 0) return undefined
-    return takeFirst(sequences, digestOf(timeMs, row)) ?? takeFirst(sequences, redactedKey(timeMs))
+    const sequence =
+      takeFirst(sequences, digestOf(timeMs, row)) ??
+      (await this.#takeRewritten(row, timeMs, period, periods[index + 1]))
+    this.#hasFoundRow ||= sequence !== undefined
+    return sequence ?? takeFirst(sequences, redactedKey(timeMs))
+  }
+
+  /**
+   * Call this for a row that `take` has not found. A schema can change a row in any way, so it throws if an output has the
+   * time of the row, unless an earlier row has shown that the events keep their values.
+   */
+  refuseIfTransformed(row: InputEvent, timeMs: number, place: string): void {
+    if (this.#hasFoundRow || this.#periods === undefined) return
+    const period = this.#periods[indexAt(this.#periods, timeMs)]
+    const sequence = period?.rewritten?.outputLike(row, timeMs)
+    if (sequence === undefined) return
+    throw new InputError(
+      `${place} may be imported already: event #${sequence} of ${row.topic} has its time and type, and a schema may have changed its values`,
+      {
+        advice:
+          'If all rows are new, pass only --add. To continue an import of the same input, pass only --resume --allow-changed. For files that overlap, use --key-field from the first import on',
+        concernsAllRows: true,
+      },
+    )
   }
 
   /** Whether retention has redacted an event that `take` has returned. Like a trimmed one, it may be another row. */
@@ -67,6 +97,28 @@ export class StoredRows {
     return undefined
   }
 
+  async #takeRewritten(
+    row: InputEvent,
+    timeMs: number,
+    period: Period,
+    next: Period | undefined,
+  ): Promise<number | undefined> {
+    const [earliestMs, latestMs] = period.span!
+    if (timeMs < earliestMs || timeMs > latestMs) return undefined
+    if (period.rewritten === undefined) {
+      period.rewritten = new RewrittenRows(this.#log)
+      for await (const events of this.#readPeriod(period, next))
+        for (const event of events) if (!event.redacted) period.rewritten.add(event)
+    }
+    for (;;) {
+      const event = await period.rewritten.take(row, timeMs)
+      if (event === undefined) return undefined
+      // A row with the same bytes may have taken the event.
+      const sequence = takeFirst(period.sequences!, digestOf(timeMs, event))
+      if (sequence !== undefined) return sequence
+    }
+  }
+
   async #listPeriods(): Promise<Period[]> {
     const { topic, count, retention } = this.#stored
     if (count <= periodEventsMin) return [{ startMs: earliestTimeMs }]
@@ -85,13 +137,12 @@ export class StoredRows {
 
   async #load(period: Period, next: Period | undefined): Promise<Map<number, number | number[]>> {
     const sequences = new Map<number, number | number[]>()
-    const until = new Date(next?.startMs ?? this.#endMs + 1)
-    const isAll = period.startMs === earliestTimeMs && next === undefined
-    for await (const events of this.#read(
-      isAll ? {} : { since: new Date(period.startMs), until },
-    )) {
+    let [earliestMs, latestMs] = [Infinity, -Infinity]
+    for await (const events of this.#readPeriod(period, next)) {
       for (const event of events) {
         const timeMs = event.time.getTime()
+        earliestMs = Math.min(earliestMs, timeMs)
+        latestMs = Math.max(latestMs, timeMs)
         if (event.redacted?.expired) this.#expired.add(event.sequence)
         const key = event.redacted ? redactedKey(timeMs) : digestOf(timeMs, event)
         const earlier = sequences.get(key)
@@ -100,7 +151,14 @@ export class StoredRows {
       }
     }
     for (const several of sequences.values()) if (Array.isArray(several)) several.reverse()
+    period.span = [earliestMs, latestMs]
     return sequences
+  }
+
+  #readPeriod({ startMs }: Period, next: Period | undefined): AsyncGenerator<LogEvent[]> {
+    const until = new Date(next?.startMs ?? this.#endMs + 1)
+    const isAll = startMs === earliestTimeMs && next === undefined
+    return this.#read(isAll ? {} : { since: new Date(startMs), until })
   }
 
   async *#read(period: ReadOptions): AsyncGenerator<LogEvent[]> {

@@ -60,7 +60,9 @@ export function shapeOfTable(
   options: ShapeOptions,
 ): TableShape | undefined {
   if (delimiter !== undefined) return readingOf(sample, delimiter, options).shape
-  const readings = delimiters.map((one) => readingOf(sample, one, options))
+  const readings = delimiters
+    .filter((one) => one !== '\t' || !hasTabsAsPadding(sample))
+    .map((one) => readingOf(sample, one, options))
   const [best, next] = readings
     .filter(({ firstAt }) => firstAt !== -1)
     .sort((one, other) => rankOf(one) - rankOf(other) || other.lead - one.lead)
@@ -154,6 +156,12 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
     lead,
     splits: rows.some(({ record }) => record.length > 1),
   }
+}
+
+/** Whether the tabs only stand between quoted values and another delimiter, or at the ends of their lines. */
+function hasTabsAsPadding(sample: string): boolean {
+  const rest = sample.replaceAll(/(?<=")\t+(?=[,;|])|(?<=[,;|])\t+(?=")/g, '')
+  return rest !== sample && !/[^\t\r\n]\t+[^\t\r\n]/.test(rest)
 }
 
 function labelsBelow(header: Row, rows: readonly Row[]): Cells | undefined {

@@ -6,7 +6,7 @@ import { type LookedAhead, lookAhead, withoutFirst } from '../bytes/look-ahead.j
 import { type TableShape, obviousDelimiterOf, shapeOfTable } from './table-delimiter.js'
 import { delimiterAdvice, delimiterOption, skipAdvice } from './table-advice.js'
 import { isAlwaysHeader } from './table-header.js'
-import { type Preamble, preambleOf } from './named-header.js'
+import { type NamedColumn, type Preamble, preambleOf } from './named-header.js'
 import type { Row } from './table-rows.js'
 import {
   completeRowsOf,
@@ -26,7 +26,7 @@ export interface LayoutOptions {
   /** The names of the columns, if the table has no header. */
   columns?: readonly string[] | undefined
   /** A column that an option names. */
-  namedColumn?: string | undefined
+  namedColumn?: NamedColumn | undefined
   /** How many lines the caller has removed. If it is defined, no further title or comment precedes the table. */
   skipLines?: number | undefined
   /** The prefixes of the lines to leave out. */
@@ -75,7 +75,7 @@ export async function layoutOf(
   if (preamble === undefined || isBlank(skipped)) return detectedLayoutOf(all, name, options)
   const { lines, bytes } = preamble
   await options.onNote(
-    `Line ${lines + 1} of ${name} is the header, because it has the column '${namedColumn}'. The text above it is skipped: ${JSON.stringify(skipped.trim().slice(0, 60))}`,
+    `Line ${lines + 1} of ${name} is the header, because it has the column '${namedColumn.path}'. The text above it is skipped: ${JSON.stringify(skipped.trim().slice(0, 60))}`,
   )
   const rest = withoutFirst(bytes, all)
   return detectedLayoutOf(rest, name, { ...options, delimiter, skipLines: lines })
@@ -84,7 +84,7 @@ export async function layoutOf(
 async function readPreamble(
   source: AsyncIterable<Uint8Array>,
   name: string,
-  column: string,
+  column: NamedColumn,
   options: LayoutOptions,
 ): Promise<LookedAhead & { preamble: Preamble | undefined }> {
   const find = (text: string): Preamble | undefined => {
@@ -94,9 +94,11 @@ async function readPreamble(
   let timer: NodeJS.Timeout | undefined
   try {
     const looked = await lookAhead(source, (start) => {
-      const note = `The command waits for a header with the column '${column}' in ${name}`
-      timer ??= setTimeout(() => void options.onNote(note), patienceMs)
-      return start.length >= sampleBytesMax || find(String(start)) !== undefined
+      const preamble = find(String(start))
+      const note = `The command waits for a header with the column '${column.path}' in ${name}`
+      if (preamble !== undefined) clearTimeout(timer)
+      else timer ??= setTimeout(() => void options.onNote(note), patienceMs)
+      return start.length >= sampleBytesMax || preamble?.isCertain === true
     })
     return { ...looked, preamble: find(String(looked.start) + (looked.isWhole ? '\n' : '')) }
   } finally {

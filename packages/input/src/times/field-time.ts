@@ -69,11 +69,6 @@ export class FieldTimes {
     return this.#localTimes?.notes ?? []
   }
 
-  /** Whether the last time lies before the previous one only because it was taken for the first pass of a repeated hour. */
-  get hasGoneBack(): boolean {
-    return this.#localTimes?.hasGoneBack ?? false
-  }
-
   /** Whether the clocks show the last time twice, and no option says which instant it means. */
   get isDoubtful(): boolean {
     return this.#localTimes?.isDoubtful ?? false

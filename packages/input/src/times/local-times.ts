@@ -30,9 +30,7 @@ export interface OrderOptions {
 const dayMs = 86_400_000
 
 export class LocalTimes {
-  /** Whether the last row has a repeated time, and lies before the row above it only as the earlier instant. */
-  hasGoneBack = false
-  /** Whether the last row has a repeated time, and no rule says what it means. */
+  /** Whether the last row has a repeated time, and either no rule or `order`, which cannot tell two passes with one time. */
   isDoubtful = false
   readonly #hasRule: boolean
   readonly #name: string
@@ -106,8 +104,7 @@ export class LocalTimes {
     if (this.#repeated.count++ === 0) this.#repeated.firstMs = localMs
     if (time === later) this.#laterCount++
     this.follow(time, topic)
-    this.isDoubtful = !this.#hasRule
-    this.hasGoneBack = this.isDoubtful && step < 0n && stepTo(later) >= 0n
+    this.isDoubtful = !this.#hasRule || this.#rule === 'order'
     return { value: time }
   }
 
@@ -130,7 +127,7 @@ export class LocalTimes {
 
   /** Takes the time of a row that needs no decision, and returns it. */
   follow(time: bigint, topic = ''): bigint {
-    this.hasGoneBack = this.isDoubtful = false
+    this.isDoubtful = false
     this.#previous.set(this.#keyOf(topic), time)
     return time
   }
