@@ -88,7 +88,7 @@ export class Backups {
   #compare(what: string, copy: State, source: State): void {
     const isTranslated = this.world.way.openCopy !== undefined
     const comparable = ({ topics, cursors, waiting }: State): unknown[] => [
-      ...topics,
+      ...topics.map(withoutAgeingTimes),
       ...cursors.map((cursor) => (isTranslated ? portable(cursor, source) : cursor)),
       ...waiting,
     ]
@@ -169,6 +169,12 @@ async function stateOf(log: EventLogApi): Promise<State> {
   // An earlier release has no scheduled events.
   const waiting = (await log.scheduled?.('*')) ?? []
   return { topics, waiting, cursors: await log.cursors() }
+}
+
+/** The span of times leaves out what exceeds an age, but restored events do not age until the restore. */
+function withoutAgeingTimes(topic: TopicDescription): TopicDescription {
+  if (topic.retention?.ageMs === undefined) return topic
+  return { ...topic, earliestTime: undefined, latestTime: undefined }
 }
 
 function plain<T>(value: T): T {
