@@ -138,6 +138,16 @@ describe.each(Object.keys(logs))('on %s', (kind) => {
       for (const read of [{}, { to: 2n }, { from: 3n }])
         await expect(stateOf(store, read)).rejects.toMatchObject(refusal)
       expect([await stateOf(store, { from: 4n }), await stateOf(skipping)]).toEqual([9, 9])
+      const redacted = { at: '2026-01-01', reason: 'retention', expired: true }
+      await log.append(
+        'expired',
+        { type: 'Counted', metadata: { redacted } },
+        { keepRecords: true },
+      )
+      await expect(store.aggregateStream('expired', sum)).rejects.toMatchObject({
+        code: refusal.code,
+      })
+      expect((await skipping.aggregateStream('expired', sum)).state).toBe(0)
       await log.trim('counts', { before: 'end' })
       await expect(stateOf(store)).rejects.toMatchObject(refusal)
       expect([await stateOf(store, { from: 6n }), await stateOf(skipping)]).toEqual([0, 0])

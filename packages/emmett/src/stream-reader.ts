@@ -27,6 +27,8 @@ interface RangeEnd {
   readonly last: LogEvent | undefined
   /** True if it is known that no removal has overtaken the read. */
   readonly isWhole: boolean
+  /** True if retention has redacted an event of the range. */
+  readonly hasExpired: boolean
 }
 
 const overtakenReadsMax = 3
@@ -50,7 +52,7 @@ export class StreamReader {
   /**
    * Folds the events from position `from` to position `to`, both included. Rejects with
    * ExpectedVersionConflictError if the stream does not have the expected version there. `isTrimmed` says
-   * that the first events of that range are gone.
+   * that the first events of that range are gone, or that retention has redacted one of them.
    */
   async read<State, EventType extends Event, StoredType extends Event>(
     streamName: string,
@@ -62,15 +64,19 @@ export class StreamReader {
     for (let overtaken = 0; ;) {
       let state = initialState()
       let isTorn = false
-      const { firstSequence, last, isWhole } = await this.#readEvents(streamName, options, {
-        add(event) {
-          state = evolve(state, event)
+      const { firstSequence, last, isWhole, hasExpired } = await this.#readEvents(
+        streamName,
+        options,
+        {
+          add(event) {
+            state = evolve(state, event)
+          },
+          reset() {
+            state = initialState()
+            isTorn = true
+          },
         },
-        reset() {
-          state = initialState()
-          isTorn = true
-        },
-      })
+      )
       let stream: StreamState
       if (last !== undefined) {
         before = undefined
@@ -94,7 +100,7 @@ export class StreamReader {
       const start = from > 1n ? from : 1n
       const isTrimmed =
         firstSequence === undefined ? version >= start && maxCount !== 0n : firstSequence > start
-      return { state, version, lastId: stream.lastId, isTrimmed }
+      return { state, version, lastId: stream.lastId, isTrimmed: isTrimmed || hasExpired }
     }
   }
 
@@ -120,6 +126,7 @@ export class StreamReader {
     const mark = removals?.mark() ?? 0
     let last: LogEvent | undefined
     let firstSequence: number | undefined
+    let hasExpired = false
     for await (const stored of reader) {
       // If the first events were removed, the limit alone would let later ones through.
       if (stored.sequence > to) break
@@ -136,13 +143,17 @@ export class StreamReader {
       }
       firstSequence ??= stored.sequence
       last = stored
+      if (stored.redacted?.expired) {
+        hasExpired = true
+        continue
+      }
       if (this.#replaceRedacted === undefined && stored.redacted?.lost) throw lostError(stored)
       const event = readEventOf<StoredType>(stored, this.#replaceRedacted)
       if (event) fold.add(upcastRecordedMessage(event, options.schema?.versioning))
     }
     const isWhole =
       removals?.isSettled === true && !removals.hasSince(mark, { type: 'topic', topic })
-    return { firstSequence, last, isWhole }
+    return { firstSequence, last, isWhole, hasExpired }
   }
 
   /** A deletion ends a read early and without an error. `describe` may learn of it later than a read. */

@@ -91,8 +91,6 @@ export class Continuity {
   async #gapBefore(progress: Progress, next: readonly LogEvent[]): Promise<Gap | undefined> {
     const { history, match, skipTrimmed, isOfOneTopic } = this.#context
     const { lastId, last, since, beganWhole } = progress
-    const expired = skipTrimmed ? undefined : next.find(({ redacted }) => redacted?.expired)
-    if (expired !== undefined) return { topic: expired.topic, isCertain: true }
     // For a whole topic, sequences prove it without a request.
     const isCounted = isOfOneTopic && match === undefined && last !== undefined && next.length > 0
     if (isCounted && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at))

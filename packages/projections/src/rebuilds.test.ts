@@ -46,14 +46,20 @@ test.each<[ReadTopics]>([['orders'], [['orders', 'refunds']], [{ prefix: 'ord' }
   },
 )
 
-test('a rebuild rejects at an event that retention has redacted, unless it has skipTrimmed', async () => {
-  await build('orders', 1)
-  const redacted = { at: '2026-01-01', reason: 'retention', expired: true }
-  await log.append('orders', { metadata: { redacted } }, { keepRecords: true })
-  await expect(build('orders', 2)).rejects.toMatchObject(refusal)
-  expect(await tally.read()).toEqual(['1 a', '2 b'])
-  await build('orders', 2, { skipTrimmed: true })
-})
+test.each([undefined, { ageMs: 86_400_000 }])(
+  'a rebuild rejects after retention has redacted an event, even with a tag and the retention %j',
+  async (retention) => {
+    await log.append('orders', { tags: ['shop:1'], payload: 'c' })
+    const redacted = { at: '2026-01-01', reason: 'retention', expired: true }
+    await log.append('orders', { metadata: { redacted }, time: '2019-05' }, { keepRecords: true })
+    if (retention) await log.setRetention('orders', retention)
+    const match = { tags: ['shop:1'] }
+    await build('orders', 1, { match })
+    await expect(build('orders', 2, { match })).rejects.toMatchObject(refusal)
+    await build('orders', 2, { match, skipTrimmed: true })
+    expect(await tally.read()).toEqual(['3 c'])
+  },
+)
 
 test('a rollback that would rebuild the read model rejects too', async () => {
   await build('orders', 1)

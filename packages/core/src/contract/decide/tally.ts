@@ -1,6 +1,7 @@
 /** Folds events into a state, and notes which events these were. */
 import type { FoldOptions } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
+import { checkQuery } from '../arguments/event-query.js'
 import { type CheckedTopics, readsTopic } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
@@ -87,7 +88,10 @@ export class Tally<State> {
     if (this.#failure !== undefined || this.#isCopy(event)) return
     if (this.#end !== undefined && placeAt(event.time.getTime(), id) >= this.#end) return
     if (event.redacted?.expired) {
-      if (!this.#options.skipTrimmed) this.#failure = { error: trimmedHistory([topic]) }
+      // As after a trim, a state with a query has the events that are left.
+      const { match, skipTrimmed } = this.#options
+      if (checkQuery(match) === undefined && !skipTrimmed)
+        this.#failure = { error: trimmedHistory([topic]) }
       return
     }
     try {
