@@ -1,4 +1,4 @@
-/** Recognizes a payload that its sender has meant as a whole event, with a type or tags, or with a key and a time. */
+/** Recognizes a payload that its sender has meant as a whole event, with a type, tags or a key. */
 import { checkJsonText } from './exact-json.js'
 import { elementsOfJson, membersOfJson } from './json-text.js'
 
@@ -28,17 +28,22 @@ export function envelopeProblem(json: string): string | undefined {
   if (members === undefined) return undefined
   const names = [...members.keys()].filter((name) => name !== 'time')
   const hasLabels = members.get('type')?.[0] === '"' || members.get('tags')?.[0] === '['
-  const hasOwnFields = members.get('key')?.[0] === '"' && members.get('time')?.[0] === '"'
+  const hasKey = members.get('key')?.[0] === '"'
+  // An object such as { type: 'keydown', key: 'a' } is more likely a payload.
+  const isMeant =
+    members.has('key') || members.has('fingerprint')
+      ? hasKey && (members.has('data') || members.has('payload'))
+      : hasLabels && names.length > 1
   const isEnvelope =
     names.every((name) => fields.includes(name)) &&
-    (((hasLabels || hasOwnFields) && names.length > 1) ||
-      encodedPayloads.some((name) => members.has(name)))
+    (isMeant || encodedPayloads.some((name) => members.has(name)))
   if (!isEnvelope) return undefined
+  const loss = hasKey
+    ? 'a key, which a retry would store again'
+    : 'a type and tags, which no query finds'
   return (
     `This JSON looks like an event with the fields ${names.join(', ')}. But all of it would become the ` +
-    (hasLabels || !hasOwnFields
-      ? 'payload of an event without a type and tags, which no query finds'
-      : 'payload of an event without that key and that time')
+    `payload of an event without ${loss}`
   )
 }
 

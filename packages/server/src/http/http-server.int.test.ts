@@ -56,12 +56,12 @@ describe('appending', () => {
 
   test('an event with a key is refused outside of a list, where it would lose that key', async () => {
     const event = { key: 'm1', data: 1 }
-    for (const more of [{ type: 'Read' }, { time: '2019-05-03' }]) {
+    for (const more of [{}, { type: 'Read', time: '2019-05-03' }]) {
       const { status } = await server.send('POST', '/v1/topics/a/events', { ...event, ...more })
       expect(status).toBe(400)
     }
-    await server.send('POST', '/v1/topics/a/events', event)
-    expect(await read('a')).toMatchObject([{ payload: JSON.stringify(event) }])
+    await server.send('POST', '/v1/topics/a/events', { type: 'keydown', key: 'a' })
+    expect(await read('a')).toMatchObject([{ payload: '{"type":"keydown","key":"a"}' }])
   })
 
   test('raw makes one event of a JSON array', async () => {
