@@ -16,7 +16,8 @@ export function redactedPeriodTests({ group, test }: Suite): void {
       assertEqual(await log.redact(topic, period), { count: 3 })
       assertEqual(await namesOf(log), ['', '6', '', '1', '', '8'])
       for (const several of ['*', { prefix: topic }] as const)
-        await assertArgumentError(() => log.redact(several, { since: may(7), reason }))
+        for (const query of [{}, { match: { types: ['Done'] } }])
+          await assertArgumentError(() => log.redact(several, { since: may(7), reason, ...query }))
       assertEqual(await log.redact(topic, { until: may(2), reason }), { count: 1 })
       assertEqual(await log.redact(topic, { since: may(7), reason }), { count: 1 })
       assertEqual(await namesOf(log), ['', '6', '', '', '', ''])
@@ -40,8 +41,8 @@ export function redactedPeriodTests({ group, test }: Suite): void {
     test('selects a dead letter by the time of its event, even if that is gone', async (s) => {
       const { log } = s
       for (const day of [1, 2])
-        await log.append(topic, { type: 'Scanned', payload: `${day}`, time: may(day) })
-      await log.append(topic, { type: 'Scanned', payload: 'live' })
+        await log.append(topic, { tags: ['scan'], payload: `${day}`, time: may(day) })
+      await log.append(topic, { tags: ['scan'], payload: 'live' })
       let failures = 0
       const options = { maxAttempts: 1, deadLetter: 'dead', hold: false }
       for await (const { nack } of log.consumer(topic, 'c', options)) {
@@ -49,11 +50,11 @@ export function redactedPeriodTests({ group, test }: Suite): void {
         if (++failures === 3) break
       }
       await log.trim(topic, { before: 2 })
-      const recent = { match: { types: ['Scanned'] }, since: may(3), reason }
+      const recent = { match: { tags: ['scan'] }, since: may(3), reason }
       assertEqual(await log.redact('*', { dryRun: true, ...recent }), { count: 2 })
       assertEqual(await log.redact('*', recent), { count: 2 })
       assertEqual(await namesOf(log, {}, 'dead'), ['1', '2', ''])
-      assertEqual(await log.redact(topic, { until: may(2), reason }), { count: 1 })
+      assertEqual(await log.redact(topic, { until: may(2), reason, keepTags: [] }), { count: 1 })
       assertEqual(await namesOf(log, {}, 'dead'), ['', '2', ''])
     })
 

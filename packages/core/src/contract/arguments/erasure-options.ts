@@ -40,10 +40,11 @@ export function checkRedact(
   const query = checkQuery(match)
   checkNoMissingValue(match)
   const period = checkPeriod(options ?? {}, clock)
-  // A prefix may have topics that its caller does not think of, such as the journal of workflows.
-  if (query === undefined && period !== undefined && selector.type !== 'topic') {
+  // A prefix may have the journal of workflows, whose events have types such as 'Done'.
+  const hasTags = query?.items.every(({ tags }) => tags.length > 0) === true
+  if (!hasTags && period !== undefined && selector.type !== 'topic') {
     throw new ArgumentError(
-      "The redaction of a whole period must name one topic. For several topics, also pass 'match' with the types or tags to redact",
+      "The redaction of a period must name one topic, unless its 'match' names a tag",
     )
   }
   if (query === undefined && (period === undefined || 'match' in options)) {
