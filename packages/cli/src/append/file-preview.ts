@@ -33,10 +33,15 @@ export async function backwardFilesOf(
   const { files, options } = source
   const backward = new Set<string>()
   if (options.timeField === undefined) return backward
+  let previous: TimeDirection | undefined
   for (const file of files) {
-    if (await isPipe(file)) continue
-    const { isNewestFirst, first } = await preview(shell, file, source)
-    if (!isNewestFirst) continue
+    if (await isPipe(file)) {
+      previous = undefined
+      continue
+    }
+    const { direction, first } = await preview(shell, file, source, previous)
+    if (!direction.isEmpty) previous = direction
+    if (!direction.isNewestFirst) continue
     if (options.skip) throw skipError(file)
     if (!(await continuesBackwards(log, first!, options))) backward.add(file)
   }
@@ -47,7 +52,8 @@ async function preview(
   shell: Shell,
   file: string,
   { parser: own, options }: Source,
-): Promise<{ isNewestFirst: boolean; first: InputEvent | undefined }> {
+  previous: TimeDirection | undefined,
+): Promise<{ direction: TimeDirection; first: InputEvent | undefined }> {
   const parser = own.forPreview()
   const checksHour = options.timeZone !== undefined && (options.repeatedHour ?? 'order') === 'order'
   const direction = new TimeDirection(options)
@@ -88,8 +94,11 @@ async function preview(
   } finally {
     progress?.stop()
   }
-  if (checksHour) direction.checkRepeatedHour()
-  return { isNewestFirst: direction.isNewestFirst, first }
+  if (checksHour) {
+    direction.checkAfter(previous)
+    direction.checkRepeatedHour()
+  }
+  return { direction, first }
 }
 
 /**

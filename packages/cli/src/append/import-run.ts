@@ -56,6 +56,7 @@ export function planOf(
     allowChanged,
     hasTimeInPayload: options.timeField !== undefined && parser.storesWholeRecords,
     storesWholeRecords: parser.storesWholeRecords,
+    hasOtherForms: () => parser.hasOtherForms,
     onNote: (note) => notes.line(note),
   })
 }

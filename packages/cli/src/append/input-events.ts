@@ -60,6 +60,8 @@ export interface EventSink {
 interface Reading extends EventSource {
   /** Whether the files so far have had a record. */
   hasRecords: boolean
+  /** The times of the last input that had any. */
+  previous?: TimeDirection
   /** The limit of the log, once a file has needed it. */
   eventBytesMax?: Promise<number> | undefined
 }
@@ -164,6 +166,7 @@ async function readFile(
         }
         const event = eventOf(record)
         if (event === undefined) continue
+        if (!options.sort) direction.checkAfter(reading.previous)
         if (isUnchecked) direction.checkLastRow()
         try {
           const adding = sink.add(event, record.place)
@@ -176,6 +179,7 @@ async function readFile(
       sink.onPause?.({ isPipe: total === undefined })
     }
     reading.hasRecords ||= seen > 0
+    if (!direction.isEmpty) reading.previous = direction
     if (skipped < skip) checkLeftOut(options.leftOut, leftOut)
   } finally {
     progress?.stop()
@@ -198,6 +202,7 @@ async function readBackwards(
   await readSorted(shell, { ...reading, files: [file], options }, sink)
   reading.parser.turn(false)
   reading.hasRecords = true
+  delete reading.previous
 }
 
 /** A time in the repeated hour depends on the rows above it, also on skipped ones. Those may be bad rows. */

@@ -87,6 +87,12 @@ test('keys do not double the rows of an import without them', async () => {
   expect(await days()).toBe('1 2')
 })
 
+test('keys know the rows that are stored without --number-field', async () => {
+  await load('1:1.50 2:5')
+  const { stdout } = await load('1:1.50 2:5 3:5', ' --number-field wh')
+  expect(JSON.parse(stdout)).toMatchObject({ count: 1, skipped: 2 })
+})
+
 test('a dry run names the rows that a schema refuses, as the import does', async () => {
   const validate = (value: any) =>
     typeof value.wh === 'number' ? { value } : { issues: [{ message: 'no number', path: ['wh'] }] }
@@ -108,9 +114,10 @@ test('a dry run names the rows that a schema refuses, as the import does', async
 
 test.for([
   [(row: any) => ({ wh: Number(row.wh), id: row.id, at: row.at }), 'is already', '--resume'],
-  [(row: any) => ({ kwh: row.wh / 1000 }), 'may be imported', '--resume --allow-changed'],
+  [(row: any) => ({ ...row, wh: row.wh.trim() }), 'is already', '--resume --add'],
+  [(row: any) => ({ wh: Number(row.wh) }), 'may be imported', '--resume --allow-changed'],
 ] as const)('the output of a schema is not imported twice (%#)', async ([change, fault, more]) => {
-  const validate = (row: any) => ({ value: 'kwh' in row ? row : change(row) })
+  const validate = (row: any) => ({ value: change(row) })
   await using log = await memoryLog()
   const checked = withSchemas(log, {
     Read: { '~standard': { version: 1, vendor: 'own', validate } },
@@ -118,8 +125,10 @@ test.for([
   await using server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
   place = ['--server', `goethe://127.0.0.1:${server.addresses.grpc.port}`]
   const line = `import --topic a ${dated} --type Read`
-  await goethe(line, table('1:1.50 2:5'))
-  expect((await goethe(line, table('1:1.50 2:5 3:5'))).stderr).toContain(fault)
-  await goethe(`${line} ${more}`, table('1:1.50 2:5 3:5'))
-  expect(await days()).toBe('1 2 3')
+  await goethe(line, table('1:1.50 2:"5\t"'))
+  expect((await goethe(line, table('1:1.50 2:"5\t" 3:5'))).stderr).toContain(fault)
+  await goethe(`${line} ${more}`, table('1:1.50 2:"5\t" 3:5'))
+  // The next file begins with a new row of the last day.
+  await goethe(line, table('3:6 4:5'))
+  expect(await days()).toBe('1 2 3 3 4')
 })

@@ -57,6 +57,15 @@ describe('--number-field', () => {
     expect((await stored('payload')).map((json) => JSON.parse(json).id).join()).toBe('007,8,9,7')
   })
 
+  test('without it, a text that looks like a stored number is a new row', async () => {
+    const table = (cells: string) => ['at,n', ...cells.split(' ').map((n) => `2026-01-01,${n}`)]
+    await load(table('1.1 7 1250'), '--data-field n')
+    await load(table('1.10 007 1.250'), '--data-field n --resume --add')
+    for (const n of ['7', '"007"'])
+      await goethe(wordsOf('import --topic a --time-field at'), `{"at":"2026-01-02","n":${n}}\n`)
+    expect(await stored('payload')).toHaveLength(8)
+  })
+
   test('drops the sign of a currency, unless the field has several', async () => {
     const rows = ['at;n', '2026-01-01;-$5', '2026-01-02;($1,250.00)', '2026-01-03;5,00 €']
     expect((await load(rows, '--number-field n --data-field n')).stderr).toMatch(/Line 4 .* has €/)
@@ -144,6 +153,8 @@ test.for([
   ['01:30 02:30 02:00 03:00', 'order', '23:30 00:30 01:00 02:00'],
   ['01:00 02:00 02:00 03:00', 'series', '23:00 00:00 01:00 02:00'],
   ['00:00 01:00 01:00 02:00 02:00', 'series', '22:00 23:00 23:00 00:00 01:00'],
+  ['01:00:02 02:00:01 02:00:01', 'series', '23:00 00:00 01:00'],
+  ['01:00:01 02:00:02 02:00:01', 'order', '23:00 00:00 01:00'],
   ['02:00 02:00 03:00', 'series', '00:00 01:00 02:00'],
   ['03:00 02:00 02:00 01:00', 'series --newest-first', '23:00 00:00 01:00 02:00'],
 ] as const)(
@@ -160,16 +171,61 @@ test.for([
 )
 
 test.for([
-  ['01:00 02:00 02:00 03:00', '', '23:00 00:00'],
-  ['01:00 02:00 02:00 03:00', '--repeated-hour order', '23:00 00:00'],
-  ['01:30 02:00 02:30 02:00', '', '23:30 00:00 00:30'],
-  ['03:00 02:30 02:00 02:30', '', ''],
-] as const)('a pipe with %s stops before the second pass %s', async ([clocks, more, instants]) => {
+  ['01:00 02:00 02:00 03:00', '23:00 00:00'],
+  ['01:30 02:00 02:30 02:00', '23:30 00:00 00:30'],
+  ['03:00 02:30 02:00 02:30', ''],
+] as const)('a pipe with %s stops before the second pass', async ([clocks, instants]) => {
   const input = ['at,n', ...clocks.split(' ').map((clock) => `2024-10-27 ${clock},1`)].join('\n')
-  const line = `append a --format csv --time-field at --time-zone Europe/Berlin ${more}`
+  const line = 'append a --format csv --time-field at --time-zone Europe/Berlin'
   const { stderr } = await goethe(wordsOf(line), input)
   expect(stderr).toContain('Pass --repeated-hour')
   if (instants !== '')
     expect(await runGoethe(printedCommand(stderr)!, { input })).toMatchObject({ code: 1 })
   expect((await stored('time')).map((time) => time.slice(11, 16)).join(' ')).toBe(instants)
+})
+
+describe('the repeated hour', () => {
+  const zone = '--time-zone Europe/Berlin'
+  const night = (clocks: string, day = '2024-10-27'): string[] =>
+    clocks.split(' ').map((clock) => `${day} ${clock},1`)
+  const instants = async () => (await stored('time')).map((time) => time.slice(11, 16)).join(' ')
+
+  test.for([
+    ['01:31 01:47 02:12 02:12 03:20', '', '23:31 23:47 00:12 00:12 02:20'],
+    ['01:55:00 02:03:21 02:03:20 02:31:00', '', '23:55 00:03 00:03 00:31'],
+    ['01:55:00 02:03:21 02:03:20 02:31:00 02:04:00', 'order', '23:55 00:03 00:03 00:31 01:04'],
+    ['01:00 02:00 02:00 02:40 02:05', 'order', '23:00 00:00 00:00 00:40 01:05'],
+  ] as const)('does not stop a file or a pipe with %s %s', async ([clocks, rule, expected]) => {
+    const rows = ['at,n', ...night(clocks)]
+    const more = `${zone} ${rule && `--repeated-hour ${rule}`}`
+    await load(rows, more)
+    await goethe(wordsOf(`append a --format csv --time-field at ${more}`), rows.join('\n'))
+    expect(await instants()).toBe(`${expected} ${expected}`)
+  })
+
+  test('may have its second pass in the next file', async () => {
+    const first = await fileOf(['at,n', ...night('01:40 02:52')])
+    const rows = ['at,n', ...night('02:07 03:11')]
+    const second = await fileOf(rows, 'b.csv')
+    const run = (next: string, more = '') =>
+      goethe(
+        [
+          'import',
+          first,
+          next,
+          ...wordsOf(`--topic a --format csv --time-field at ${zone} ${more}`),
+        ],
+        rows.join('\n'),
+      )
+    for (const { stderr } of [await run(second), await run('-', '--dry-run')])
+      expect(stderr).toContain('Pass --repeated-hour order if')
+    await run(second, '--repeated-hour order')
+    expect(await instants()).toBe('23:40 00:52 01:07 02:11')
+  })
+
+  test('needs series for hourly rows, also if those of a later year have an order', async () => {
+    const rows = [...night('01:00 02:00 02:00', '2023-10-29'), ...night('02:00 02:30 02:00')]
+    const { stderr } = await load(['at,n', ...rows], `${zone} --repeated-hour order`)
+    expect(stderr).toContain('Pass --repeated-hour series if')
+  })
 })

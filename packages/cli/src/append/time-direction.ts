@@ -1,6 +1,4 @@
-import { type EventOptions, InputError } from '@goethe/input'
-
-const hourNs = 3_600_000_000_000n
+import { type EventOptions, InputError, hourNs, isHourlyStep, isJitter } from '@goethe/input'
 
 /** Hourly readings are at most this far apart, while each repeated time counts as the earlier instant. */
 const gapNsMax = 2n * hourNs
@@ -11,6 +9,8 @@ const intervalUnitNs = hourNs / 12n
 /** Follows the times of an input, to tell which way it runs, and whether it passes the repeated hour twice. */
 export class TimeDirection {
   readonly #options: EventOptions
+  /** The first row, if it is within the repeated hour. */
+  #start: { time: bigint; place: string } | undefined
   #last: bigint | undefined
   #isInRepeatedHour = false
   /** The steps within the repeated hour do not count. */
@@ -26,7 +26,9 @@ export class TimeDirection {
   #step = 0n
   #place = ''
   /** The first places within that hour at which the time rises, falls, and has more rows than its neighbour. */
-  readonly #hour: { rise?: string; fall?: string; doubled?: string } = {}
+  readonly #hour: { rise?: string; fall?: string; doubled?: string | undefined } = {}
+  /** `doubled`, as it was before the present repeated hour. */
+  #doubledBefore: string | undefined
 
   constructor(options: EventOptions = {}) {
     this.#options = options
@@ -35,6 +37,8 @@ export class TimeDirection {
   /** `isDoubtful` is true if the clocks show the time twice, and the options may not tell which instant it means. */
   add(time: bigint, isDoubtful = false, place = ''): void {
     const step = time - (this.#last ?? time)
+    if (this.#last === undefined && isDoubtful) this.#start = { time, place }
+    if (isDoubtful && this.#isInRepeatedHour && isJitter(step, this.#step)) return
     if (step !== 0n) this.#takeStep(step, isDoubtful, place)
     this.#run++
     if (!isDoubtful) this.#runMax = Math.max(this.#runMax, this.#run)
@@ -46,23 +50,31 @@ export class TimeDirection {
 
   #takeStep(step: bigint, isDoubtful: boolean, place: string): void {
     const hour = this.#hour
-    const unitNs = this.#goesByOrder ? hourNs : intervalUnitNs
-    const isInterval = isNear(step) && step % unitNs === 0n
+    const isInterval = this.#isInterval(step)
     if (isDoubtful && this.#isInRepeatedHour && isNear(step)) {
       hour[step > 0n ? 'rise' : 'fall'] ??= place
       // With several times in the hour, their order tells the passes apart.
-      if (this.#goesByOrder) delete hour.doubled
+      if (this.#goesByOrder) hour.doubled = this.#doubledBefore
     } else {
       if (step > 0n) this.#rises++
       else this.#falls++
       // Readings that begin within the hour have their only neighbour after it.
       if (this.#isInRepeatedHour && isInterval && this.#run > 1 && !isNear(this.#step))
         hour.doubled ??= this.#place
+      this.#doubledBefore = hour.doubled
     }
     this.#runBefore = isInterval ? Math.min(this.#run, this.#previousRun) : undefined
     this.#previousRun = isInterval ? this.#run : Infinity
     this.#run = 0
     this.#step = step
+  }
+
+  /** A meter repeats its step, which is an hour longer at the end of the repeated hour. */
+  #isInterval(step: bigint): boolean {
+    const before = this.#step
+    if (isHourlyStep(step)) return isHourlyStep(before) || !isNear(before)
+    const isRepeated = isNear(step) && (step - before) % hourNs === 0n
+    return isRepeated && step % intervalUnitNs === 0n && !this.#goesByOrder
   }
 
   get #goesByOrder(): boolean {
@@ -91,13 +103,28 @@ export class TimeDirection {
     if (doubled !== undefined) throw this.#hourError(doubled, 'series', true)
   }
 
-  /** For a pipe, whose later rows are not known. Throws if the last row may belong to the second pass of that hour. */
+  /** Throws if the previous input ends within the repeated hour, and this one begins earlier in it, as a rotated log can. */
+  checkAfter(previous: TimeDirection | undefined): void {
+    if (this.#start === undefined || this.#goesByOrder || this.mostlyFalls) return
+    if (previous === undefined || !previous.#isInRepeatedHour) return
+    if (previous.mostlyFalls || previous.#hour.fall !== undefined) return
+    const step = this.#start.time - previous.#last!
+    if (step < 0n && isNear(step) && !isJitter(step, previous.#step))
+      throw this.#hourError(this.#start.place, 'order', true)
+  }
+
+  get isEmpty(): boolean {
+    return this.#last === undefined
+  }
+
+  /** For a pipe, whose later rows are not known. Throws if it has no rule, and the last row may belong to the second pass. */
   checkLastRow(): void {
+    if (this.#goesByOrder) return
     const { doubled } = this.#hour
     if (!this.#isInRepeatedHour && doubled !== undefined)
       throw this.#hourError(doubled, 'series', true)
     if (!this.#isInRepeatedHour) return
-    const isFirstTime = this.#step === 0n && !this.#goesByOrder
+    const isFirstTime = this.#step === 0n
     if (this.#run > (this.#runBefore ?? (isFirstTime ? 1 : Infinity)))
       throw this.#hourError(this.#place, 'series', false)
     // Rows that run backwards begin with the second pass.

@@ -59,6 +59,7 @@ export class EventParser {
   readonly #onNote: OnNote
   readonly #options: EventOptions
   readonly #context: ParserContext
+  #hasOnlyRows = true
 
   /** Throws for options that contradict each other. */
   constructor(options: EventOptions, context: ParserContext) {
@@ -128,6 +129,7 @@ export class EventParser {
       if (mayBeJson) checkJsonDepth(record.payload, record.place)
       const note = isFirst ? noteOfWrittenEvent(record) : undefined
       isFirst = false
+      this.#hasOnlyRows &&= record.isRow === true
       if (note !== undefined) void onNote(note)
       return parse(record)
     }
@@ -142,6 +144,17 @@ export class EventParser {
   /** Whether the clocks show the time of the last event twice, and the options may not tell which instant it means. */
   get hasDoubtfulTime(): boolean {
     return this.#times.isDoubtful
+  }
+
+  /**
+   * Whether a text and a number can be two forms of one value in the events so far. That is so if an option makes numbers
+   * in the payload, and for the whole rows of a table, which have no numbers of their own.
+   */
+  get hasOtherForms(): boolean {
+    const { numberField, dataField } = this.#options
+    if (dataField !== undefined)
+      return numberField?.some((path) => `${path}.`.startsWith(`${dataField}.`)) ?? false
+    return this.storesWholeRecords && (numberField !== undefined || this.#hasOnlyRows)
   }
 
   /** Says whether the rows from here on run backwards. */

@@ -6,22 +6,39 @@ import type { InputEvent } from './new-event.js'
 import { isSameValue, outlineOf, valueOf } from './same-values.js'
 
 /** What a row and an event have in common. */
-type Content = Pick<InputEvent, 'payload' | 'attributes'>
+type Content = Pick<InputEvent, 'payload' | 'attributes' | 'hasOtherForms'>
 
 export function millisecondOf(time: bigint): number {
   return msOfTime(time)
 }
 
-export function hasSamePayload(one: Content, other: Content): boolean {
-  if (Buffer.compare(one.payload, other.payload) === 0) return true
-  const [text, otherText] = [textOf(one.payload), textOf(other.payload)]
-  if (text === undefined || otherText === undefined) return false
-  const [value, otherValue] = [valueOf(text), valueOf(otherText)]
-  if (typeof value === 'string' && typeof otherValue === 'string') return value === otherValue
+/** The bytes decide, unless --number-field or a schema may have changed them. */
+export function hasSamePayload(row: Content, event: Content): boolean {
+  if (Buffer.compare(row.payload, event.payload) === 0) return true
+  const isOutput = isSchemaOutput(event)
+  if (!isOutput && !row.hasOtherForms) return false
+  const [text, storedText] = [textOf(row.payload), textOf(event.payload)]
+  if (text === undefined || storedText === undefined) return false
+  const [value, stored] = [valueOf(text), valueOf(storedText)]
   // The text of a single cell, such as 1.250, may only look like JSON.
+  return isSameValue(value, stored, isOutput) || isSameValue(value, storedText)
+}
+
+/** Whether a schema has made the event from a row like this one, by only removing members or only adding some. */
+export function isReshaped(row: Content, event: Content): boolean {
+  if (!isSchemaOutput(event) || row.attributes?.type !== event.attributes?.type) return false
+  const [given, stored] = [membersOf(row), membersOf(event)]
+  const shared = [...given.keys()].filter((name) => stored.has(name))
   return (
-    isSameValue(value, otherValue) || isSameValue(text, otherValue) || isSameValue(value, otherText)
+    given.size !== stored.size &&
+    shared.length === Math.max(1, Math.min(given.size, stored.size)) &&
+    shared.every((name) => isSameValue(given.get(name), stored.get(name), true))
   )
+}
+
+function membersOf({ payload }: Content): Map<string, unknown> {
+  const value = valueOf(textOf(payload) ?? '')
+  return new Map(value?.constructor === Object ? Object.entries(value) : [])
 }
 
 export function hasSameContent(row: Content, event: Content): boolean {

@@ -31,7 +31,9 @@ export function valueOf(text: string): unknown {
   }
 }
 
-export function isSameValue(one: unknown, other: unknown): boolean {
+/** With `mayBeTrimmed`, a text in `other` may lack the white space that it has at its ends in `one`. */
+export function isSameValue(one: unknown, other: unknown, mayBeTrimmed = false): boolean {
+  if (mayBeTrimmed && typeof one === 'string' && one.trim() === other) return true
   if (one instanceof Decimal) return numbersOf(other).some(({ text }) => text === one.text)
   if (other instanceof Decimal) return isSameValue(other, one)
   if (one === null || other === null) return isEmpty(one) && isEmpty(other)
@@ -40,7 +42,7 @@ export function isSameValue(one: unknown, other: unknown): boolean {
   return (
     Array.isArray(one) === Array.isArray(other) &&
     members.length === Object.keys(other).length &&
-    members.every(([name, value]) => isSameValue(value, Reflect.get(other, name)))
+    members.every(([name, value]) => isSameValue(value, Reflect.get(other, name), mayBeTrimmed))
   )
 }
 
@@ -49,6 +51,7 @@ export function outlineOf(value: unknown): string {
   if (isEmpty(value)) return ''
   const [number] = numbersOf(value)
   if (number !== undefined) return number.digits
+  if (typeof value === 'string') return JSON.stringify(value.trim())
   if (typeof value !== 'object') return JSON.stringify(value)
   const members = Object.entries(value!).map(([name, part]) => `${name}:${outlineOf(part)}`)
   return `{${members.sort().join()}}`

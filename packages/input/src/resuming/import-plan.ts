@@ -21,6 +21,8 @@ interface ImportPlanOptions extends ComparisonOptions {
   add: boolean
   /** Whether each payload is its whole row. */
   storesWholeRecords?: boolean | undefined
+  /** Whether --number-field can give the last row another form. */
+  hasOtherForms?: () => boolean
   /** Gets a note about a result that the user may not intend, before the next event is appended. */
   onNote?: (note: string) => Promise<void>
 }
@@ -70,7 +72,10 @@ export class ImportPlan {
 
   async #compare(event: InputEvent, place: string, known?: TopicProgress): Promise<Expected> {
     const topic = known ?? (await this.#begin(event))
-    if (await topic.has?.(event, place)) {
+    const row: InputEvent = this.#options.hasOtherForms?.()
+      ? { ...event, hasOtherForms: true }
+      : event
+    if (await topic.has?.(row, place)) {
       this.skipped++
       // The earlier run has had this note.
       this.#noted.add('present')
@@ -154,7 +159,8 @@ function equalRowTest(log: EventLogApi, stored: TopicDescription, afterId: bigin
   return async (row, place) => {
     if (row.time !== undefined) {
       const sequence = await rows.take(row, millisecondOf(row.time))
-      if (sequence === undefined) rows.refuseIfTransformed(row, millisecondOf(row.time), place)
+      if (sequence === undefined)
+        await rows.refuseIfTransformed(row, millisecondOf(row.time), place)
       return sequence !== undefined && !rows.isExpired(sequence)
     }
     throw new InputError(

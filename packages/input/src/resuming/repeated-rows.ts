@@ -1,5 +1,5 @@
 /** Keeps an import without options from doubling the rows of an earlier one. */
-import type { EventLogApi, TopicDescription } from '@goethe/core'
+import type { EventLogApi, LogEvent, TopicDescription } from '@goethe/core'
 import type { ComparisonOptions } from './imported-events.js'
 import { InputError } from '../input-error.js'
 import type { InputEvent } from '../events/new-event.js'
@@ -26,7 +26,7 @@ export function refusingRepeats(
 
   /** An earlier import may have had other options. */
   const findFirst = async (row: InputEvent, timeMs: number): Promise<number | undefined> => {
-    const isSame = (event: Pick<InputEvent, 'payload'>): boolean => hasSamePayload(row, event)
+    const isSame = (event: LogEvent): boolean => hasSamePayload(row, event)
     // A release up to 0.13 may have given the row any later time.
     const start = hasTimeInPayload ? await log.seek(stored.topic, 'start') : undefined
     if (start !== undefined && isSame(start)) return start.sequence
@@ -40,7 +40,7 @@ export function refusingRepeats(
       (await rows.take(row, timeMs)) ?? (isFirst ? await findFirst(row, timeMs) : undefined)
     isFirst = false
     if (sequence === undefined) {
-      rows.refuseIfTransformed(row, timeMs, place)
+      await rows.refuseIfTransformed(row, timeMs, place)
       if (mayBeTrimmed(stored, row)) throw trimError(stored, place, trimAdvice)
       return false
     }

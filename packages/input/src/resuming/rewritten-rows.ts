@@ -9,8 +9,8 @@ export class RewrittenRows {
   readonly #log: EventLogApi
   /** The sequences of the events in ascending order, by their rough digests. */
   readonly #sequences = new Map<number, Set<number> | number>()
-  /** The first output of a schema for each time and type. */
-  readonly #outputs = new Map<string, number>()
+  /** The times and types of the outputs of schemas. */
+  readonly #outputs = new Set<string>()
   #page: LogEvent[] = []
 
   constructor(log: EventLogApi) {
@@ -21,7 +21,7 @@ export class RewrittenRows {
     const { sequence } = event
     const timeMs = event.time.getTime()
     const isOutput = isSchemaOutput(event)
-    if (isOutput) this.#outputs.getOrInsert(`${timeMs} ${event.type}`, sequence)
+    if (isOutput) this.#outputs.add(`${timeMs} ${event.type}`)
     const digest = roughDigestOf(timeMs, event, !isOutput)
     const earlier = this.#sequences.get(digest)
     if (typeof earlier === 'object') earlier.add(sequence)
@@ -45,9 +45,9 @@ export class RewrittenRows {
     return undefined
   }
 
-  /** Returns the sequence of an event with the time and the type of the row, whose payload a schema has made. */
-  outputLike(row: InputEvent, timeMs: number): number | undefined {
-    return this.#outputs.get(`${timeMs} ${row.attributes?.type}`)
+  /** Whether a schema has made an event with the time and the type of the row. */
+  hasOutputLike(row: InputEvent, timeMs: number): boolean {
+    return this.#outputs.has(`${timeMs} ${row.attributes?.type}`)
   }
 
   /** The rows may come in either direction, so a page has fixed bounds. */

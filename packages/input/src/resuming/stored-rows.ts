@@ -7,7 +7,7 @@
 import type { EventLogApi, LogEvent, ReadOptions, TopicDescription } from '@goethe/core'
 import { earliestTimeMs, futureTimeMsMax } from '@goethe/core/internal'
 import type { InputEvent } from '../events/new-event.js'
-import { digestOf, millisecondOf } from '../events/row-content.js'
+import { digestOf, isReshaped, millisecondOf } from '../events/row-content.js'
 import { InputError } from '../input-error.js'
 import { RewrittenRows } from './rewritten-rows.js'
 
@@ -32,7 +32,7 @@ export class StoredRows {
   readonly #endMs: number
   readonly #expired = new Set<number>()
   #periods: Period[] | undefined
-  #hasFoundRow = false
+  #hasComparedShapes = false
 
   /** Only the events after `afterId` count, up to the last one of the description. */
   constructor(log: EventLogApi, stored: TopicDescription, afterId: bigint) {
@@ -54,21 +54,22 @@ export class StoredRows {
     const sequence =
       takeFirst(sequences, digestOf(timeMs, row)) ??
       (await this.#takeRewritten(row, timeMs, period, periods[index + 1]))
-    this.#hasFoundRow ||= sequence !== undefined
     return sequence ?? takeFirst(sequences, redactedKey(timeMs))
   }
 
   /**
-   * Call this for a row that `take` has not found. A schema can change a row in any way, so it throws if an output has the
-   * time of the row, unless an earlier row has shown that the events keep their values.
+   * Call this for a row that `take` has not found. It throws if a schema may have stored the row with fewer or more members.
+   * That takes another reading, so the first row with the time and the type of an output decides for all.
    */
-  refuseIfTransformed(row: InputEvent, timeMs: number, place: string): void {
-    if (this.#hasFoundRow || this.#periods === undefined) return
+  async refuseIfTransformed(row: InputEvent, timeMs: number, place: string): Promise<void> {
+    if (this.#hasComparedShapes || this.#periods === undefined) return
     const period = this.#periods[indexAt(this.#periods, timeMs)]
-    const sequence = period?.rewritten?.outputLike(row, timeMs)
-    if (sequence === undefined) return
+    if (!period?.rewritten?.hasOutputLike(row, timeMs)) return
+    this.#hasComparedShapes = true
+    const event = await this.findNear(timeMs, 0, (near) => isReshaped(row, near))
+    if (event === undefined) return
     throw new InputError(
-      `${place} may be imported already: event #${sequence} of ${row.topic} has its time and type, and a schema may have changed its values`,
+      `${place} may be imported already: event #${event.sequence} of ${row.topic} has its time and values, apart from fields that a schema may have removed or added`,
       {
         advice:
           'If all rows are new, pass only --add. To continue an import of the same input, pass only --resume --allow-changed. For files that overlap, use --key-field from the first import on',

@@ -1,6 +1,7 @@
 /** Keeps an import with keys from doubling the rows that an earlier one has stored without keys, or with other ones. */
 import type { EventLogApi, TopicDescription } from '@goethe/core'
 import { entriesOf } from '../appending/batch.js'
+import { isKeyConflict, isRowRefusal } from '../appending/row-refusal.js'
 import { wouldStore } from '../appending/trial-append.js'
 import type { InputEvent } from '../events/new-event.js'
 import { hasSameContent, millisecondOf } from '../events/row-content.js'
@@ -10,11 +11,13 @@ import { StoredRows } from './stored-rows.js'
 /**
  * Returns a function that takes the rows of a topic with events. Each payload must be its whole row, so that an equal event
  * should have the row's key. The first such event decides for all. Without times, only the first row is compared.
+ *
+ * It returns true for a row that the topic has with its key, but in another form, because the log would refuse that row.
  */
 export function refusingUnkeyed(
   log: EventLogApi,
   stored: TopicDescription,
-): (row: InputEvent, place: string) => Promise<false> {
+): (row: InputEvent, place: string) => Promise<boolean> {
   let rows: StoredRows | undefined = new StoredRows(log, stored, 0n)
 
   const findAtStart = async (row: InputEvent): Promise<number | undefined> => {
@@ -28,9 +31,20 @@ export function refusingUnkeyed(
     const found = await (time === undefined
       ? findAtStart(event)
       : rows.take(event, millisecondOf(time)))
-    if (found !== undefined || time === undefined) rows = undefined
+    if (time === undefined) rows = undefined
     if (found === undefined) return false
-    if (!(await wouldStore(log, entriesOf([{ event, place, sequence: undefined }])))) return false
+    const batch = [{ event, place, sequence: undefined }]
+    try {
+      if (!(await wouldStore(log, entriesOf(batch)))) {
+        rows = undefined
+        return false
+      }
+    } catch (error) {
+      if (!isRowRefusal(error, batch)) throw error
+      // The append itself names a row that a schema refuses.
+      return isKeyConflict(error)
+    }
+    rows = undefined
     throw new InputError(
       `${place} is already imported, as event #${found} of ${stored.topic}, but not with this key`,
       {

@@ -10,6 +10,7 @@ import {
   timeMin,
 } from '@goethe/core/internal'
 import { InputError } from '../input-error.js'
+import { hourNs, isJitter } from './time-steps.js'
 
 /** The values of --repeated-hour. */
 export const repeatedHourRules = ['order', 'series', 'earlier'] as const
@@ -18,7 +19,7 @@ export type RepeatedHourRule = (typeof repeatedHourRules)[number]
 export interface OrderOptions {
   /**
    * Lets the order of the rows decide what a time means that the clocks show twice. With `order`, the second pass of the
-   * hour begins where the time goes back. With `series`, each topic has one row for each time, so it also begins where
+   * hour begins where the time goes back by more than jitter. With `series`, each topic has one row for each time, so it also begins where
    * a time repeats. With `earlier`, each such time means the earlier instant. That is also the default, but then
    * `isDoubtful` tells of it.
    */
@@ -43,6 +44,8 @@ export class LocalTimes {
   readonly #offsetsMs = new Map<number, number>()
   /** The time of the previous row. A series has one for each topic. */
   readonly #previous = new Map<string, bigint>()
+  /** The last change of that time. Until there is one, the rows may be hourly. */
+  #lastStep = hourNs
   readonly #repeated = { count: 0, firstMs: 0 }
   readonly #skipped = { count: 0, firstMs: 0 }
   #laterCount = 0
@@ -94,8 +97,9 @@ export class LocalTimes {
     this.#steps.back ||= step < 0n
     this.#steps.none ||= step === 0n
     const stepMin = this.#rule === 'series' ? 1n : 0n
-    const time =
-      this.#rule === undefined ? earlier! : [first, second].find((one) => stepTo(one) >= stepMin)
+    const fits = (one: bigint): boolean =>
+      stepTo(one) >= stepMin || (this.#rule === 'order' && isJitter(stepTo(one), this.#lastStep))
+    const time = this.#rule === undefined ? earlier! : [first, second].find(fits)
     if (time === undefined) {
       return {
         expected: `in order with the rows above it, because the clocks of ${this.#name} show it twice`,
@@ -103,7 +107,8 @@ export class LocalTimes {
     }
     if (this.#repeated.count++ === 0) this.#repeated.firstMs = localMs
     if (time === later) this.#laterCount++
-    this.follow(time, topic)
+    // Many short steps back must not add up to a long one.
+    if (this.#rule === undefined || stepTo(time) >= 0n) this.follow(time, topic)
     this.isDoubtful = !this.#hasRule || this.#rule === 'order'
     return { value: time }
   }
@@ -128,7 +133,10 @@ export class LocalTimes {
   /** Takes the time of a row that needs no decision, and returns it. */
   follow(time: bigint, topic = ''): bigint {
     this.isDoubtful = false
-    this.#previous.set(this.#keyOf(topic), time)
+    const key = this.#keyOf(topic)
+    const step = time - (this.#previous.get(key) ?? time)
+    if (step !== 0n) this.#lastStep = step
+    this.#previous.set(key, time)
     return time
   }
 
