@@ -174,7 +174,7 @@ async function stateOf(log: EventLogApi): Promise<State> {
 /** The span of times leaves out what exceeds an age, but restored events do not age until the restore. */
 function withoutAgeingTimes(topic: TopicDescription): TopicDescription {
   if (topic.retention?.ageMs === undefined) return topic
-  return { ...topic, earliestTime: undefined, latestTime: undefined }
+  return { ...plain(topic), earliestTime: undefined, latestTime: undefined }
 }
 
 function plain<T>(value: T): T {
