@@ -159,22 +159,18 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       await setRetention('sized', 2)
     })
 
-    test('a retention counts holds, and the dead letters that it takes along', async () => {
+    test('a retention counts holds', async () => {
       for (const text of ['aa', 'bb', 'cc']) await log.append('bills', text)
-      await fail('bills', 'mailer', 3)
       await log.cursor('bills', 'audit', { hold: true }).seek(2)
       await open('topics/bills', 'Retention')
-      await user.assertPreview(
-        'Size',
-        '1 B',
-        /1 event of 3.* audit holds 1 more event.* In bills\/dead-letters, it removes (up to )?2 events of 3/,
-      )
+      await user.assertPreview('Size', '1 B', /1 event of 3.* audit holds 1 more event/)
       await setRetention('bills', 2)
     })
 
     test('a trim by time says that it takes dead letters along, and does so', async () => {
       await log.append('faxes', numbers(2))
       await fail('faxes', 'sender', 2)
+      await log.setHold('faxes', 'sender', false)
       await log.trim('faxes', { before: 'end' })
       await open('topics/faxes', 'Trim')
       await user.assertPreview('Remove events before', 'end', /^This removes no event.$/)
@@ -184,7 +180,7 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       await user.assertPreview(
         'Remove events before',
         'now',
-        /In faxes\/dead-letters, it removes up to 2 events of 2.* count as lost/,
+        /Their dead letters go too.* count as lost/,
       )
       await user.confirm('Remove')
       await expect.poll(async () => (await log.cursors({ topic: 'faxes' }))[0]!.lost).toBe(2)

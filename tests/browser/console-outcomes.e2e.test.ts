@@ -283,13 +283,5 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await user.confirm('Retry')
       await user.assertOutcome('problem', /^2 dead letters went back. 101 events did not.* admin/)
     })
-
-    test('a retention warns of the dead letters that the token may not count', async () => {
-      await log.append('bills', 'one')
-      await logIn('team')
-      await open('topics/bills', 'Retention')
-      await user.assertPreview('Number of events', '5', /^This removes no event of the topic now.$/)
-      await user.assertPreview('Age', '1h', /may also remove dead letters in bills\/dead-letters/)
-    })
   },
 )

@@ -25,7 +25,8 @@ const help = `npm run model -- [options]
                    writes the trace of each failed seed into DIR, for the ways that do not repeat exactly
   --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
                    before, burst, crowds, deleteConditions, exists, expiry, idle, keepTags, keys,
-                   lists, neighbours, reload, replace, reports, times, waitingReaders, within
+                   letters, lists, neighbours, reload, replace, reports, times, waitingReaders,
+                   within
   --damage-open-leveldb
                    also damages the files of LevelDB while the log is open, which the store can miss
   --checkout DIR   tests the packages of another installed clone`

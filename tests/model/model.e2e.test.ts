@@ -106,7 +106,7 @@ it('the seeds pass that find the faults of an earlier release', async () => {
       '--only',
       '2,3,10,33,34,99',
       '--without',
-      `${without},consumerLists,describeConsumer,settleDeadLetter,permanent,catchUpTo,inheritProgress,jobs,setHold,crowds,deleteConditions`,
+      `${without},consumerLists,describeConsumer,settleDeadLetter,permanent,catchUpTo,inheritProgress,jobs,setHold,crowds,deleteConditions,letters`,
     ],
   })
 })

@@ -45,6 +45,7 @@ export const contracts = [
   'Unhandled work never counts as done',
   'Handled work does not come again',
   'Removals do what they say',
+  'Dead letters stay as long as their work',
   'Only the log writes its own records',
   'No reader changes what others see',
   'A restore equals its source',

@@ -7,6 +7,7 @@ import { check } from './check.js'
 import { type DamageOptions, runDamage } from './damage/damage.js'
 import { runExpiry } from './expiry/expiry.js'
 import { judgeRead } from './history/answers.js'
+import { runLetterLives } from './letters/letter-lives.js'
 import { runBesideNeighbours } from './neighbours/neighbours.js'
 import { backfill } from './operations/appends.js'
 import { describe, verify } from './operations/catalog.js'
@@ -106,6 +107,10 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
   // The members of a cluster have the clock of the machine, in which no day passes.
   const mayExpire = world.hasTimes && way.members === undefined && !without.includes('expiry')
   if (mayExpire && random.chance(0.3)) await runExpiry(world)
+  // The members of a cluster have the clock of the machine, which cannot skip weeks.
+  const mayWaitWeeks = way.members === undefined && world.upkeep !== undefined
+  if (mayWaitWeeks && !without.includes('letters') && random.chance(0.3))
+    await runLetterLives(world)
 }
 
 /** Sends batches with keys: with a fault, beside calls that remove nothing, and again after some keys have gone. */

@@ -66,7 +66,9 @@ follow('WAITS_FOR_WORKERS', 'have stopped', async ({ log, follows, printed }) =>
   const running = earlier.run(ignore)
   await earlier.idle()
   if (follows) await Promise.all([earlier.close(), running])
-  const drained = drain(log.consumer(['a', 'b'], 'w', heir))
+  // The new release is another program. One log object would refuse its worker.
+  const ofOtherProgram = { [Symbol.for('goethe.anyMatch')]: true }
+  const drained = drain(log.consumer(['a', 'b'], 'w', { ...heir, ...ofOtherProgram }))
   if (!follows) await expect.poll(() => printed).not.toEqual([])
   await earlier.close()
   expect(await drained).toEqual(['2'])

@@ -1,4 +1,5 @@
 /** What happens to the work of a consumer when a new release changes its topics or its query. */
+import { anyMatch } from '../src/contract/consumer/open-workers.js'
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
@@ -226,7 +227,11 @@ function rolloutTests({ test }: Suite): void {
     const deliveries = iterate(earlier)
     await (await nextOf(deliveries)).ack()
     const { promise: warned, resolve: onWarning } = Promise.withResolvers<string>()
-    const later = log.consumer(['videos', 'digests'], 'mailer', { ...inherits, onWarning })
+    const later = log.consumer(['videos', 'digests'], 'mailer', {
+      ...inherits,
+      ...anyMatch,
+      onWarning,
+    })
     const idle = later.idle()
     assert(
       (await Promise.race([warned, idle.then(() => '')])).includes('have stopped'),

@@ -2,22 +2,19 @@
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
-import type { DeleteTopicOptions } from '../src/contract/api/topic-api.js'
 import { fold } from '../src/contract/decide/fold.js'
-import { assertEqual } from './assert.js'
+import { assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import { giveUp } from './give-up.js'
 import { letterLimitTests } from './limited-dead-letters.js'
 import { prefixReadTests } from './prefix-dead-letters.js'
 import type { Suite } from './suite.js'
 import { eventsOf, iterate, nextOf, texts } from './support.js'
 
-const dayMs = 86_400_000
-
 export function defaultLetterTests(suite: Suite): void {
   suite.group('default dead letters', () => {
     attemptTests(suite)
     topicTests(suite)
-    ageTests(suite)
+    lossTests(suite)
     letterLimitTests(suite)
     readerTests(suite)
     prefixReadTests(suite)
@@ -78,7 +75,9 @@ function topicTests({ test }: Suite): void {
     test(`have their topic for ${name}`, async ({ log }) => {
       for (const topic of sources) await log.append(topic, 'bad')
       await giveUp(log, topics, sources.length)
-      const added = (await log.topics()).filter((topic) => !sources.includes(topic))
+      const added = (await log.topics({ deadLetters: true })).filter(
+        (one) => !sources.includes(one),
+      )
       assertEqual(
         added.map((topic) => topic.replace(/~[\da-f]{8}/, '~HASH')),
         letters,
@@ -108,94 +107,7 @@ function topicTests({ test }: Suite): void {
   })
 }
 
-function ageTests({ test }: Suite): void {
-  test('take over the limits of age and bytes of their topic, and follow its changes', async ({
-    log,
-  }) => {
-    await log.setRetention('mails', { ageMs: dayMs, bytes: 9000, count: 5 })
-    await log.append('mails', 'bad')
-    await giveUp(log, 'mails', 1)
-    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: dayMs, bytes: 9000 })
-    await log.setRetention('mails', null)
-    assertEqual(await retentionOf(log, 'mails/dead-letters'), null)
-    await log.setRetention('mails', { ageMs: 2 * dayMs })
-    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: 2 * dayMs })
-  })
-
-  test('expire with that limit', { needs: ['clock', 'inProcess'] }, async (subject) => {
-    const { log, clock, inProcess } = subject
-    await log.setRetention('mails', { ageMs: 60_000 })
-    await log.append('mails', 'bad')
-    await inProcess.enforceRetention()
-    await giveUp(log, 'mails', 1)
-    clock.advance(120_000)
-    await inProcess.enforceRetention()
-    assertEqual((await log.describe('mails/dead-letters')).count, 0)
-  })
-
-  test('keep an age limit of their own, and a named topic gets none', async ({ log }) => {
-    await log.setRetention('mails', { ageMs: dayMs })
-    await log.setRetention('mails/dead-letters', { ageMs: 9 * dayMs })
-    await log.append('mails', 'bad')
-    await giveUp(log, 'mails', 1)
-    await giveUp(log, 'mails', 1, 'other', { deadLetter: 'failed' })
-    await log.setRetention('mails', { ageMs: 2 * dayMs })
-    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: 9 * dayMs })
-    assertEqual(await retentionOf(log, 'failed'), null)
-  })
-
-  test('override no retention that somebody has set or lifted', async ({ log }) => {
-    await log.setRetention('mails', { ageMs: dayMs })
-    for (const retention of [null, { count: 9 }, null]) {
-      await log.setRetention('mails/dead-letters', retention)
-      await log.append('mails', 'bad')
-      await giveUp(log, 'mails', 1)
-      const expected = retention ?? { count: Number.MAX_SAFE_INTEGER }
-      assertEqual(await retentionOf(log, 'mails/dead-letters'), expected)
-    }
-  })
-
-  const deletions: [string, (lastId: bigint) => DeleteTopicOptions][] = [
-    ['a deletion', () => ({})],
-    ['a deletion with a condition', (lastId) => ({ lastId })],
-  ]
-  for (const [name, optionsOf] of deletions) {
-    test(`keep their limit after ${name}, and follow a new topic with that name`, async ({
-      log,
-    }) => {
-      for (const topic of ['mails', 'texts']) {
-        await log.setRetention(topic, { ageMs: 30 * dayMs })
-        if (topic === 'texts') await log.setRetention('texts/dead-letters', { ageMs: 9 * dayMs })
-        const { lastId } = await log.append(topic, 'bad')
-        await giveUp(log, topic, 1)
-        await giveUp(log, `${topic}/dead-letters`, 1, 'alerts')
-        await log.deleteTopic(topic, optionsOf(lastId))
-        const { ageMs } = (await log.describe(`${topic}/dead-letters`)).retention ?? {}
-        assertEqual(ageMs, (topic === 'texts' ? 9 : 30) * dayMs)
-        await log.setRetention(topic, { ageMs: dayMs })
-      }
-      assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: dayMs })
-      assertEqual(await retentionOf(log, 'mails/dead-letters/dead-letters'), { ageMs: dayMs })
-      assertEqual(await retentionOf(log, 'texts/dead-letters'), { ageMs: 9 * dayMs })
-    })
-  }
-
-  test('of a prefix take over the limits of their own topics', async ({ log }) => {
-    await log.setRetention('a/1', { ageMs: dayMs })
-    await log.setRetention('a/2', { bytes: 9000 })
-    await log.setRetention('a/3', { count: 5 })
-    for (const topic of ['a/1', 'a/2', 'a/3']) await log.append(topic, topic)
-    await giveUp(log, { prefix: 'a/' }, 3)
-    const found: unknown[] = []
-    for (const topic of ['a/1/dead-letters', 'a/2/dead-letters', 'a/3/dead-letters'])
-      found.push([texts(await eventsOf(log, topic)), await retentionOf(log, topic)])
-    assertEqual(found, [
-      [['a/1'], { ageMs: dayMs }],
-      [['a/2'], { bytes: 9000 }],
-      [['a/3'], null],
-    ])
-  })
-
+function lossTests({ test }: Suite): void {
   for (const deadLetter of [undefined, 'failed']) {
     const topic = deadLetter ?? 'mails/dead-letters'
     const title = `count as lost if retention removes them from '${topic}' unsettled`
@@ -268,9 +180,18 @@ function readerTests({ test }: Suite): void {
       assertEqual(texts(await log.cursor(topics, `alerts-${at}`).read().toArray()), ['bad', 'bad'])
   })
 
-  test('hide no other event of their topic from a cursor', async ({ log }) => {
-    await log.append('mails/dead-letters', 'note')
-    assertEqual(texts(await log.cursor(prefix, 'relay').read().toArray()), ['note'])
+  test('are all that may create their topic', async ({ log }) => {
+    await assertRejects('GOETHE_TOPIC_NOT_FOUND', log.append('mails/dead-letters', 'note'))
+    await assertArgumentError(() => log.append('mails/dead-letters', 'note', { expect: 'empty' }))
+    await fill(log)
+    assertEqual((await log.append('mails/dead-letters', 'note')).count, 1)
+  })
+
+  test('go back by the name of their topic', async ({ log }) => {
+    await fill(log)
+    const [first] = await eventsOf(log, 'mails/dead-letters')
+    assertEqual(await log.settleDeadLetter('mails', first!.id, 'discard'), true)
+    assertEqual((await log.replayDeadLetters('mails')).count, 1)
   })
 }
 
@@ -290,8 +211,4 @@ async function fail(log: EventLogApi, options: ConsumerOptions, count: number): 
 
 async function attemptsIn(log: EventLogApi, topic: string): Promise<unknown[]> {
   return (await eventsOf(log, topic)).map(({ metadata }) => metadata?.deadLetter?.attempts)
-}
-
-async function retentionOf(log: EventLogApi, topic: string): Promise<unknown> {
-  return (await log.describe(topic)).retention
 }

@@ -1,189 +1,174 @@
-/** A default dead letter does not outlive a limit on the age of its topic's events. */
+/** How long default dead letters stay: finished ones as long as their events, and open ones as long as unfinished work. */
 import type { EventLogApi } from '../src/contract/api/api.js'
-import type { ReadTopics } from '../src/contract/api/read-api.js'
-import type { Retention } from '../src/contract/api/topic-api.js'
+import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
+import type { DeadLetterAction } from '../src/contract/api/dead-letter-api.js'
 import { dateOf } from '../src/contract/clock.js'
 import { expireTopics } from '../src/contract/expiry/expire-topics.js'
-import { assertEqual } from './assert.js'
+import { assertEqual, assertRejects } from './assert.js'
 import { giveUp } from './give-up.js'
+import { work } from './mailer-releases.js'
 import type { Subject, Suite } from './suite.js'
 import { eventsOf, numbered, texts } from './support.js'
 
 const dayMs = 86_400_000
-const ageMs = 30 * dayMs
 const letters = 's/1/dead-letters'
-const needs = ['clock'] as const
+const needs = ['clock', 'inProcess'] as const
+
+/** The ways to remove the events of 's/1' that are older than an age. */
+const limits: Record<string, (subject: Subject, ageMs: number) => Promise<unknown>> = {
+  'a retention': async ({ log, inProcess }, ageMs) => {
+    await log.setRetention('s/1', { ageMs })
+    await inProcess.enforceRetention()
+  },
+  'a trim by time': ({ log, clock }, ageMs) =>
+    log.trim('s/1', { before: new Date(dateOf(clock.now()).getTime() - ageMs) }),
+  'an expiry': ({ log, clock }, ageMs) =>
+    expireTopics(log, 's/', { ageMs, clock, deleteEmpty: true }),
+}
 
 export function letterLimitTests(suite: Suite): void {
-  limitTests(suite)
-  trimTests(suite)
-  sparedTests(suite)
+  openTests(suite)
+  finishedTests(suite)
+  deletionTests(suite)
 }
 
-function limitTests({ test }: Suite): void {
-  const consumers: [string, ReadTopics][] = [
-    ['one topic', 's/1'],
-    ['a prefix', { prefix: 's' }],
-    ['all topics', '*'],
-  ]
-  const limits: [string, ('clock' | 'inProcess')[], (subject: Subject) => Promise<unknown>][] = [
-    [
-      'a later retention',
-      ['clock', 'inProcess'],
-      async ({ log, inProcess }) => {
-        await log.setRetention('s/1', { ageMs })
-        await inProcess.enforceRetention()
-      },
-    ],
-    ['an expiry', ['clock'], ({ log, clock }) => expireTopics(log, 's/', { ageMs, clock })],
-    ['a trim by time', ['clock'], trimOld],
-  ]
-  for (const [name, topics] of consumers) {
-    for (const [limit, traits, apply] of limits) {
-      test(`of a consumer of ${name} go with ${limit}`, { needs: traits }, async (subject) => {
+function openTests({ test }: Suite): void {
+  for (const [name, limit] of Object.entries(limits)) {
+    test(`outlast ${name} for as long as their hold`, { needs }, async (subject) => {
+      const { log, clock } = subject
+      await failJobs(log, ['bounded'])
+      await log.append('s/1', 'held')
+      await giveUp(log, 's/1', 1, 'payouts', { from: 2, hold: true })
+      await log.cursor('s/1', 'mailer').seek('end')
+      clock.advance(3 * dayMs)
+      await limit(subject, dayMs)
+      assertEqual(
+        [await textsIn(log, 's/1'), await textsIn(log, letters)],
+        [[], ['bounded', 'held']],
+      )
+      clock.advance(12 * dayMs)
+      await limit(subject, dayMs)
+      assertEqual((await textsIn(log, letters)).at(-1), 'held')
+      await log.setHold('s/1', 'payouts', false)
+      await limit(subject, dayMs)
+      assertEqual((await log.read('*', { deadLetters: true }).toArray()).length, 0)
+    })
+
+    if (name === 'an expiry') continue
+    test(
+      `have the age of their event in ${name}, and count as lost`,
+      { needs },
+      async (subject) => {
         const { log, clock } = subject
-        for (const payload of ['old', 'young']) {
-          await log.append('s/1', payload)
-          await giveUp(log, topics, 1)
-          clock.advance(20 * dayMs)
-        }
-        await apply(subject)
-        assertEqual(texts(await log.read('*').toArray()), ['young', 'young'])
+        await log.append('s/1', ['discarded', 'lost'])
+        clock.advance(20 * dayMs)
+        await giveUp(log, 's/1', 2)
+        await settle(log, 0, 'discard')
+        await failJobs(log, ['young'])
+        clock.advance(20 * dayMs)
+        await limit(subject, 30 * dayMs)
         assertEqual(await textsIn(log, letters), ['young'])
-      })
-    }
-  }
+        const [{ failed, lost } = {}] = await log.cursors({ topic: 's/1' })
+        assertEqual({ failed, lost }, { failed: 1, lost: 1 })
+      },
+    )
 
-  test('of dead letters follow a later retention and a trim too', { needs }, async (subject) => {
-    const { log, clock } = subject
-    await failJobs(log, ['old'])
-    await giveUp(log, letters, 1, 'alerts')
-    await log.setRetention('s/1', { ageMs: 3 * ageMs })
-    assertEqual((await log.describe(`${letters}/dead-letters`)).retention, { ageMs: 3 * ageMs })
-    clock.advance(40 * dayMs)
-    await trimOld(subject)
-    assertEqual(texts(await log.read('*').toArray()), [])
-  })
-}
-
-function trimTests({ test }: Suite): void {
-  test('count as lost if a trim by time removes them unsettled', { needs }, async (subject) => {
-    const { log, clock } = subject
-    await failJobs(log, [{ payload: 'redacted', type: 'Secret' }, 'discarded', 'lost', 'lost'])
-    await log.settleDeadLetter(letters, (await eventsOf(log, letters))[1]!.id, 'discard')
-    await log.redact('s/1', { match: { types: ['Secret'] }, reason: 'asked' })
-    clock.advance(40 * dayMs)
-    await failJobs(log, ['young'])
-    assertEqual(await trimOld(subject), 4)
-    assertEqual(await textsIn(log, letters), ['young'])
-    const [{ failed, lost } = {}] = await log.cursors({ topic: 's/1' })
-    assertEqual({ failed, lost }, { failed: 1, lost: 2 })
-  })
-
-  test('have an age from their failure on', { needs }, async (subject) => {
-    const { log, clock } = subject
-    await log.append('s/1', 'late')
-    clock.advance(20 * dayMs)
-    await giveUp(log, 's/1', 1)
-    clock.advance(20 * dayMs)
-    assertEqual([await trimOld(subject), await textsIn(log, letters)], [1, ['late']])
-    clock.advance(20 * dayMs)
-    assertEqual([await trimOld(subject), await textsIn(log, letters)], [0, []])
-  })
-
-  test('go in a trim of many steps', { needs, cost: 'heavy' }, async (subject) => {
-    const { log, clock } = subject
-    await log.append('s/1', numbered('job', 1002))
-    await giveUp(log, 's/1', 1002)
-    await log.append(letters, 'note')
-    clock.advance(40 * dayMs)
-    await trimOld(subject)
-    assertEqual(await textsIn(log, letters), ['note'])
-  })
-}
-
-function sparedTests({ test }: Suite): void {
-  test('outlive a trim by position', async ({ log }) => {
-    await failJobs(log, ['a', 'b', 'c'])
-    const { last } = await log.describe(letters)
-    for (const before of [2, last.id + 1n, 'end'] as const) await log.trim('s/1', { before })
-    assertEqual(await textsIn(log, letters), ['a', 'b', 'c'])
-  })
-
-  test('outlive a retention by count', { needs: ['inProcess'] }, async ({ log, inProcess }) => {
-    await failJobs(log, ['a', 'b'])
-    await log.setRetention('s/1', { count: 1 })
-    await inProcess.enforceRetention()
-    assertEqual([await textsIn(log, 's/1'), await textsIn(log, letters)], [['b'], ['a', 'b']])
-  })
-
-  const retentions: [string, Retention | null][] = [
-    ['set', { count: Number.MAX_SAFE_INTEGER }],
-    ['lifted', null],
-  ]
-  test(
-    'outlive a trim by time after a lift, also if their topic has no retention',
-    { needs },
-    async (subject) => {
+    test(`outlast ${name} with a retention of their own`, { needs }, async (subject) => {
       const { log, clock } = subject
       await failJobs(log, ['kept'])
-      await log.setRetention(letters, null)
-      clock.advance(40 * dayMs)
-      assertEqual([await trimOld(subject), await textsIn(log, letters)], [1, ['kept']])
+      for (const retention of [null, { ageMs: 365 * dayMs }]) {
+        await log.setRetention(letters, retention)
+        clock.advance(40 * dayMs)
+        await limit(subject, dayMs)
+        assertEqual([await textsIn(log, 's/1'), await textsIn(log, letters)], [[], ['kept']])
+      }
+    })
+  }
+
+  test(
+    'yield to the limit of bytes, unless their hold has no bounds',
+    { needs },
+    async (subject) => {
+      const { log, inProcess } = subject
+      await failJobs(log, ['a', 'b', 'c'], { hold: true })
+      await log.trim('s/1', { before: 'end' })
+      await log.setRetention('s/1', { bytes: 1 })
+      await inProcess.enforceRetention()
+      assertEqual(await textsIn(log, letters), ['a', 'b', 'c'])
+      await log.setHold('s/1', 'mailer', false)
+      await inProcess.enforceRetention()
+      assertEqual(await textsIn(log, letters), ['c'])
     },
   )
 
-  for (const [name, retention] of retentions) {
-    test(`outlive a trim by time if their retention is ${name}`, { needs }, async (subject) => {
-      const { log, clock } = subject
-      await log.setRetention('s/1', { ageMs: 3 * ageMs })
-      await failJobs(log, ['kept'])
-      await log.setRetention(letters, retention)
-      clock.advance(40 * dayMs)
-      assertEqual([await trimOld(subject), await textsIn(log, letters)], [1, ['kept']])
-    })
-  }
-
-  test('outlive a trim by time while they are retried', { needs }, async (subject) => {
+  test('of dead letters follow the same topic', { needs }, async (subject) => {
     const { log, clock } = subject
-    await failJobs(log, ['gone', 'retried'])
-    await log.settleDeadLetter(letters, (await eventsOf(log, letters))[1]!.id, 'retry')
+    await failJobs(log, ['old'])
+    await giveUp(log, letters, 1, 'alerts')
     clock.advance(40 * dayMs)
-    await trimOld(subject)
-    assertEqual(await textsIn(log, letters), ['retried'])
+    await limits['a retention']!(subject, dayMs)
+    assertEqual(texts(await log.read('*', { deadLetters: true }).toArray()), [])
+  })
+}
+
+function finishedTests({ test }: Suite): void {
+  test('go with a count once they are finished, and no sooner', { needs }, async (subject) => {
+    const { log, clock, inProcess } = subject
+    await failJobs(log, ['discarded', 'retried', 'open', 'last'])
+    await log.setRetention('s/1', { count: 1 })
+    await settle(log, 3, 'discard')
+    await settle(log, 1, 'retry')
+    await settle(log, 0, 'discard')
+    clock.advance(40 * dayMs)
+    await inProcess.enforceRetention()
+    assertEqual(await textsIn(log, letters), ['retried', 'open', 'last'])
+    await work(log, 's/1')
+    await inProcess.enforceRetention()
+    assertEqual(await textsIn(log, letters), ['open', 'last'])
+    await settle(log, 0, 'discard')
+    await inProcess.enforceRetention()
+    assertEqual(await textsIn(log, letters), ['last'])
   })
 
-  const others: Record<string, (log: EventLogApi) => Promise<unknown>> = {
-    "a program's own event": (log) => log.append(letters, 'other'),
-    'a dead letter of another topic': async (log) => {
-      await log.append('t', 'other')
-      await giveUp(log, 't', 1, 'mailer', { deadLetter: letters })
-    },
-  }
-  for (const [name, add] of Object.entries(others)) {
-    test(`go only up to ${name} in a trim by time`, { needs }, async (subject) => {
-      const { log, clock } = subject
-      await failJobs(log, ['gone'])
-      await add(log)
-      await failJobs(log, ['behind'])
-      clock.advance(40 * dayMs)
-      await trimOld(subject)
-      assertEqual(await textsIn(log, letters), ['other', 'behind'])
-    })
-  }
+  test('go with a trim by position once they are finished', async ({ log }) => {
+    await failJobs(log, ['discarded', 'open'], { hold: false })
+    await settle(log, 0, 'discard')
+    await log.trim('s/1', { before: 'end' })
+    assertEqual(await textsIn(log, letters), ['open'])
+  })
+
+  test('go in many steps, up to another event', { needs, cost: 'heavy' }, async (subject) => {
+    const { log, clock } = subject
+    await failJobs(log, numbered('job', 1002))
+    await log.append(letters, 'note')
+    await failJobs(log, ['behind'])
+    clock.advance(40 * dayMs)
+    await limits['a trim by time']!(subject, dayMs)
+    assertEqual(await textsIn(log, letters), ['note', 'behind'])
+  })
+}
+
+function deletionTests({ test }: Suite): void {
+  test('are deleted with their topic, which is in use until they are finished', async ({ log }) => {
+    await failJobs(log, ['a'])
+    await giveUp(log, letters, 1, 'alerts', { hold: false })
+    await assertRejects('GOETHE_CONFLICT', log.deleteTopic('s/1', { ifUnused: true }))
+    await log.deleteTopic('s/1')
+    assertEqual(await log.topics({ deadLetters: true }), [])
+  })
 }
 
 async function failJobs(
   log: EventLogApi,
-  payloads: (string | { payload: string; type: string })[],
+  jobs: (string | Uint8Array)[],
+  options?: ConsumerOptions,
 ): Promise<void> {
-  await log.append('s/1', payloads)
-  await giveUp(log, 's/1', payloads.length)
+  await log.append('s/1', jobs)
+  await giveUp(log, 's/1', jobs.length, 'mailer', options)
 }
 
-async function trimOld({ log, clock }: Subject): Promise<number> {
-  const before = new Date(dateOf(clock.now()).getTime() - ageMs)
-  return (await log.trim('s/1', { before })).count
+async function settle(log: EventLogApi, at: number, action: DeadLetterAction): Promise<void> {
+  await log.settleDeadLetter(letters, (await eventsOf(log, letters))[at]!.id, action)
 }
 
 async function textsIn(log: EventLogApi, topic: string): Promise<string[]> {

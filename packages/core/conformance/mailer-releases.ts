@@ -1,4 +1,5 @@
 /** Runs releases of the consumer 'mailer', for the cases in which its topics or its query change. */
+import { anyMatch } from '../src/contract/consumer/open-workers.js'
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerApi, ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
@@ -32,7 +33,7 @@ export function start(
       resolve()
     }
   })
-  const consumer = log.consumer(topics, 'mailer', { onWarning, ...options })
+  const consumer = log.consumer(topics, 'mailer', { onWarning, ...anyMatch, ...options })
   const running = consumer.run((event) => void handled.push(event.text()))
   // `stop` reports the error.
   running.catch(() => undefined)

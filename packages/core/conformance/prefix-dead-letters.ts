@@ -1,7 +1,6 @@
 /** Reads, seeks and histograms of a prefix leave out the letters of default dead-letter topics. */
 import type { EventLogApi } from '../src/contract/api/api.js'
-import type { ReadOptions } from '../src/contract/api/read-api.js'
-import { expireTopics } from '../src/contract/expiry/expire-topics.js'
+import type { ReadOptions, ReadTopics } from '../src/contract/api/read-api.js'
 import { assertEqual } from './assert.js'
 import { giveUp } from './give-up.js'
 import type { Suite } from './suite.js'
@@ -16,7 +15,7 @@ export function prefixReadTests({ test }: Suite): void {
     test(`reach no read, seek or histogram of a prefix${beside}`, async ({ log }) => {
       await fill(log)
       await log.append('order-2', 'c')
-      await log.append(letters, 'd')
+      await log.append('order-2', 'd')
       if (isLate) await log.append('order-2', 'e', { time: new Date('2019-05-01') })
       const read = async (options: ReadOptions): Promise<string> =>
         texts(await log.read(prefix, options).toArray()).join('')
@@ -38,22 +37,32 @@ export function prefixReadTests({ test }: Suite): void {
     })
   }
 
-  test("reach a read of '*', of their topic, or with 'deadLetters'", async ({ log }) => {
+  test("reach only a read or a list with their name or 'deadLetters'", async ({ log }) => {
     await fill(log)
-    assertEqual((await log.read('*').toArray()).length, 4)
-    assertEqual((await log.read({ prefix: letters }).toArray()).length, 2)
-    assertEqual((await log.read(prefix, { deadLetters: true }).toArray()).length, 4)
+    await log.append('order-2', 'c')
+    const count = async (topics: ReadTopics, deadLetters?: boolean): Promise<number> =>
+      (await log.read(topics, { deadLetters }).toArray()).length
+    assertEqual([await count('*'), await count('*', true), await count(prefix, true)], [3, 5, 5])
+    assertEqual(
+      [await count({ prefix: letters }), await count({ prefix: 'order-1/' }, true)],
+      [2, 0],
+    )
+    const buckets = await log.histogram('*')
+    assertEqual(
+      buckets.reduce((sum, bucket) => sum + bucket.count, 0),
+      3,
+    )
+    assertEqual(await log.topics({ limit: 2 }), ['order-1', 'order-2'])
+    assertEqual(await log.topics({ deadLetters: true, limit: 2 }), ['order-1', letters])
   })
 
-  test('expire with a prefix that has no other event', async ({ log, clock }) => {
-    await fill(log)
-    await log.trim('order-1', { before: 'end' })
-    const { last } = await log.describe(letters)
-    const later = Object.assign(Object.create(clock) as typeof clock, {
-      now: () => last.id + 10_000_000_000n,
-    })
-    await expireTopics(log, 'order-', { ageMs: 9990, clock: later })
-    assertEqual((await log.describe(letters)).count, 0)
+  test("are erased by a redaction of '*' or of a prefix", async ({ log }) => {
+    for (const topics of ['*', prefix]) {
+      await log.append('order-1', { payload: 'Ada', tags: ['person:ada'] })
+      await giveUp(log, prefix, 1)
+      const erasure = { match: { tags: ['person:ada'] }, reason: 'asked', keepTags: [] }
+      assertEqual(await log.redact(topics, erasure), { count: 2 })
+    }
   })
 }
 

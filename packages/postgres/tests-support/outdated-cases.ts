@@ -20,6 +20,11 @@ const outdated: Readonly<Record<string, readonly RegExp[]>> = {
     /> removes the events before an id and before a time/,
     /^expireTopics$/,
   ],
+  'Close a worker before you start it with other topics': [
+    /> (loses no event of a topic that it adds|waits for the workers with the earlier)/,
+    /> repeats nothing if the earlier worker starts at the same time/,
+  ],
+  'Check how long dead letters stay': [/^default dead letters$/],
   'Pass the time of an event as a Date': [/^index > another interval rebuilds the index/],
   'Check the retention of topics with a backfill': [/^retention after a restore$/],
   "Pass `'end'` to trim everything": [

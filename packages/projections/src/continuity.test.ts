@@ -32,7 +32,7 @@ test('a prefix has lost nothing if only its dead letters were trimmed', async ()
     ['m/dead-letters', undefined],
     ['m/orders', 'm/orders'],
   ] as const) {
-    await log.append(topic, 'a')
+    await log.append(topic, 'a', { keepRecords: true })
     await log.trim(topic, { before: 'end' })
     expect(await history.trimmedAfter(0n)).toBe(found)
   }

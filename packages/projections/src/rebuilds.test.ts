@@ -75,7 +75,7 @@ test.each<[ReadTopics, string, object]>([
   [{ prefix: 'ord' }, 'orders/dead-letters', {}],
   ['*', 'mails', { match: { types: ['Sold'] } }],
 ])('a rebuild of %j needs no trimmed events of %s', async (topics, trimmed, options) => {
-  await log.append(trimmed, 'x')
+  await log.append(trimmed, 'x', { keepRecords: true })
   await log.trim(trimmed, { before: 'end' })
   for (const version of [1, 2]) await build(topics, version, options)
   expect(await tally.read()).toEqual(['1 a', '2 b'])

@@ -1,5 +1,12 @@
-/** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. */
-import { type CheckedTopics, nameBytes } from '@goethe/core/internal'
+/** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. Both cover the dead letters of their topics. */
+import {
+  type CheckedTopics,
+  isLetterTopic,
+  letterTopicOf,
+  nameBytes,
+  prefixCovers,
+  sourceOf,
+} from '@goethe/core/internal'
 import type { Grant, Identity, Right } from './identity.js'
 
 /** The topics that a pattern matches. */
@@ -17,7 +24,7 @@ export function allows(grants: readonly Grant[], right: Right, topic: string): b
 export function allowsAll(grants: readonly Grant[], right: Right, prefix: string): boolean {
   return grants.some(
     ({ topics, rights }) =>
-      rights.includes(right) && isPrefixPattern(topics) && startsWith(prefix, prefixOf(topics)),
+      rights.includes(right) && isPrefixPattern(topics) && covers(prefix, prefixOf(topics)),
   )
 }
 
@@ -70,8 +77,29 @@ export function patternsOf(grants: readonly Grant[], rights: readonly Right[]): 
   return [...widest.map((prefix) => ({ prefix })), ...names.map((topic) => ({ topic }))]
 }
 
+/** The patterns of `patternsOf`, and the dead letters of each topic that a grant names. Such a name may lie within a prefix. */
+export function patternsWithLetters(
+  grants: readonly Grant[],
+  rights: readonly Right[],
+): TopicPattern[] {
+  const names = grants
+    .filter((grant) => grant.rights.some((right) => rights.includes(right)))
+    .flatMap(({ topics }) =>
+      isPrefixPattern(topics) || !canMatch(topics) ? [] : [topics, letterTopicOf(topics)],
+    )
+  const prefixes = patternsOf(grants, rights).filter((pattern) => 'prefix' in pattern)
+  const others = [...new Set(names)].filter(
+    (name) => !prefixes.some(({ prefix }) => covers(name, prefix)),
+  )
+  return [...prefixes, ...others.map((topic) => ({ topic }))]
+}
+
 function matches(pattern: string, topic: string): boolean {
-  return isPrefixPattern(pattern) ? startsWith(topic, prefixOf(pattern)) : pattern === topic
+  if (isPrefixPattern(pattern)) return covers(topic, prefixOf(pattern))
+  if (pattern === topic) return true
+  return (
+    isLetterTopic(topic) && (letterTopicOf(pattern) === topic || matches(pattern, sourceOf(topic)))
+  )
 }
 
 /** Only the last character is special: elsewhere, `*` is part of the name. */
@@ -87,8 +115,8 @@ function prefixOf(pattern: string): string {
  * Compares like the bytes of names do: half of a surrogate pair is no prefix of the whole
  * character.
  */
-function startsWith(topic: string, prefix: string): boolean {
-  return topic.startsWith(prefix) && !/[\ud800-\udbff]$/.test(prefix)
+function covers(topic: string, prefix: string): boolean {
+  return prefixCovers(prefix, topic) && !/[\ud800-\udbff]$/.test(prefix)
 }
 
 /** False for a pattern that no topic name can match. */

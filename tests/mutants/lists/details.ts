@@ -6,8 +6,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a trim ignores the hold of a cursor over several topics',
     promise: 'Events do not change',
     file: 'packages/core/src/level/upkeep/trim-holds.ts',
-    before: '[cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]',
-    after: '[cursors.topicPrefix(topic)]',
+    before: 'entriesOf(allTopics)) several.push(entry)',
+    after: 'entriesOf(allTopics)) void entry',
     tests: [
       'packages/core/src/level/upkeep/trim-holds.test.ts',
       'packages/core/conformance/memory-level.int.test.ts',

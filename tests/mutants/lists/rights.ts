@@ -48,8 +48,8 @@ export const mutants: Mutant[] = [
     name: 'a grant for a longer prefix opens the shorter one',
     promise: 'Rights are checked',
     file: 'packages/server/src/grants.ts',
-    before: 'startsWith(prefix, prefixOf(topics))',
-    after: '(startsWith(prefix, prefixOf(topics)) || startsWith(topics, prefix))',
+    before: 'covers(prefix, prefixOf(topics))',
+    after: '(covers(prefix, prefixOf(topics)) || covers(topics, prefix))',
     tests: ['packages/server/src/auth/authorized-log.test.ts'],
   },
   {

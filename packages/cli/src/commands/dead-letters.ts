@@ -1,3 +1,4 @@
+import { meantLetterTopic } from '@goethe/core/internal'
 import { ArgumentError, type EventLogApi, GoetheError, type ReplayOptions } from '@goethe/core'
 import { describeTopics, originOf, plural } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
@@ -43,7 +44,7 @@ export function deadLettersCommand(shell: Shell): Command {
   const command = withMatchOptions(
     logCommand('dead-letters', 'List dead letters, or retry or discard them.').argument(
       '<topic>',
-      "the dead-letter topic, such as mails/dead-letters, or 'prefix*' or '*'",
+      "the topic of the events or of their dead letters, or 'prefix*' or '*'",
     ),
   )
     .option('-c, --consumer <name>', 'only the dead letters of this consumer')
@@ -64,15 +65,15 @@ export function deadLettersCommand(shell: Shell): Command {
     .action(async (topic: string, options: Options) => {
       await withLog(shell, options, { create: false }, async (log) => {
         if ((options.retry ?? options.discard) !== undefined)
-          return settle(shell, log, topic, options)
+          return settle(shell, log, await lettersMeant(log, topic), options)
         return (options.replay ? replay : list)(shell, log, await select(log, topic), options)
       })
     })
   return withManual(command, {
     details: [
       `A consumer turns an event into a dead letter when its last attempt fails. It goes to
-TOPIC/dead-letters, unless the consumer names another topic. 'prefix*' stands for each
-TOPIC/dead-letters with that prefix, in the order of their names, and '*' for all of them.
+TOPIC/dead-letters, unless the consumer names another topic. TOPIC stands for it too. 'prefix*' stands
+for those of all topics with that prefix, in the order of their names, and '*' for all of them.
 The list has those not yet retried or discarded, each with its original event, its
 consumer, its attempts and its last error. --json prints whole events, as goethe read does; these
 facts and the stack are in metadata.deadLetter.
@@ -97,9 +98,16 @@ other queries. --replay then prints the reason, and --retry fails with it.`,
 }
 
 async function select(log: EventLogApi, topic: string): Promise<Selected> {
-  const isPrefix = await isPrefixText(log, topic)
-  const topics = isPrefix ? await letterTopics(log, topic.slice(0, -1)) : [topic]
-  return { topic, topics, isPrefix }
+  if (await isPrefixText(log, topic))
+    return { topic, topics: await letterTopics(log, topic.slice(0, -1)), isPrefix: true }
+  const letters = await lettersMeant(log, topic)
+  return { topic: letters, topics: [letters], isPrefix: false }
+}
+
+/** A caller who may not read leaves it to the log. */
+async function lettersMeant(log: EventLogApi, topic: string): Promise<string> {
+  if (topic.endsWith('*')) return topic
+  return (await ifAllowed(meantLetterTopic(log, topic))) ?? topic
 }
 
 async function isPrefixText(log: EventLogApi, text: string): Promise<boolean> {

@@ -55,7 +55,7 @@ export function deleteCommand(shell: Shell): Command {
 topic that starts with sequence 1. The command first prints what it will delete. Then it asks for
 confirmation, unless you pass --yes. Without a terminal, --yes is required.
 
-The log also redacts the dead letters of the topic's events. The command ends when the old bytes have
+The log also erases the dead letters of the topic's events. The command ends when the old bytes have
 left the files of all members. PostgreSQL keeps the old bytes in its files, but no query finds them.`,
     ],
     examples: [

@@ -57,7 +57,7 @@ log stores no rule, so run the command regularly. Runs may overlap or be interru
 need the permissions read and admin on the prefix.
 
 --delete-empty spares topics with a hold without bounds, a held event or a scheduled event.
-A deleted topic loses its consumers and its retention, its dead letters are redacted, and it starts
+A deleted topic loses its consumers and its retention, its dead letters are erased, and it starts
 again with sequence 1.
 
 The command first prints what it will remove. Then it asks for confirmation, unless you pass --yes.

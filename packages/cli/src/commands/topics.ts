@@ -14,6 +14,7 @@ import { formatTime } from '../arguments/time.js'
 interface Options extends LogCommandOptions {
   prefix?: string
   names?: true
+  deadLetters?: true
 }
 
 export function topicsCommand(shell: Shell): Command {
@@ -22,12 +23,13 @@ export function topicsCommand(shell: Shell): Command {
     'List the topics with their number of events, size, times and last arrival.',
   )
     .option('-p, --prefix <text>', 'list only topics whose names start with this text')
+    .option('--dead-letters', 'also list each TOPIC/dead-letters of these topics')
     .option('--names', 'print only the names, one per line')
     .action(async (options: Options) => {
       const { output, signal } = shell
       await withLog(shell, options, { create: false }, async (log) => {
         const all: Listed[] = []
-        for await (const page of topicPages(log, options.prefix)) {
+        for await (const page of topicPages(log, options.prefix, options.deadLetters)) {
           signal.throwIfAborted()
           if (options.names) {
             await output.lines(page.map(escapeControls))

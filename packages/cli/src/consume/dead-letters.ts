@@ -10,7 +10,7 @@ import {
   type ReplayResult,
   isGoetheError,
 } from '@goethe/core'
-import { lettersEnd, originOf, plural, replayConsumer } from '@goethe/core/internal'
+import { isLetterTopic, originOf, plural, replayConsumer } from '@goethe/core/internal'
 import { topicPages } from '../listing/all-topics.js'
 import { cursorPages } from '../listing/cursor-pages.js'
 
@@ -25,11 +25,10 @@ interface WaitingLetters {
   readonly returned: number
 }
 
-/** The default dead-letter topics with a prefix, by name. */
+/** The default dead-letter topics of the topics with a prefix, by name. */
 export async function letterTopics(log: EventLogApi, prefix: string): Promise<string[]> {
   const topics: string[] = []
-  for await (const page of topicPages(log, prefix))
-    topics.push(...page.filter((topic) => topic.endsWith(lettersEnd)))
+  for await (const page of topicPages(log, prefix, true)) topics.push(...page.filter(isLetterTopic))
   return topics
 }
 

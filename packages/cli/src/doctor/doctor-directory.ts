@@ -127,7 +127,7 @@ async function* throughOwner(directory: string, signal: AbortSignal): AsyncGener
   try {
     yield good('lock', 'Another process has the log open, and shares it.')
     const [last] = await log
-      .read('*', { reverse: true, limit: 1 })
+      .read('*', { reverse: true, limit: 1, deadLetters: true })
       .toArray()
       .catch(() => [])
     if (last !== undefined) yield clock(last.id)
@@ -173,7 +173,7 @@ async function sample(log: EventLogApi, signal: AbortSignal): Promise<Finding> {
   const read = new Set<bigint>()
   try {
     for (const reverse of [false, true]) {
-      const reader = log.read('*', { reverse, limit: sampleEvents, signal })
+      const reader = log.read('*', { reverse, limit: sampleEvents, deadLetters: true, signal })
       for await (const { id } of reader) read.add(id)
     }
   } catch (error) {

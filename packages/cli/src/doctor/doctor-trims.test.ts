@@ -12,10 +12,14 @@ async function messagesOf(log: EventLog): Promise<string[]> {
 
 test('the doctor names trimmed topics and the projections that read them', async () => {
   await using log = await memoryLog()
-  for (const topic of ['sales', 'users', 'users/dead-letters']) await log.append(topic, ['a', 'b'])
+  for (const topic of ['sales', 'users', 'users/dead-letters'])
+    await log.append(topic, ['a', 'b'], { keepRecords: true })
   for (const topics of ['sales', 'users', '*'])
     await log.reportProjection(topics, `of ${topics}`, { version: 1, state: 'ok' })
-  await log.trim('users/dead-letters', { before: 2 })
+  expect(await messagesOf(log)).toEqual([
+    expect.stringContaining('no dead letters: users/dead-letters.'),
+  ])
+  await log.trim('users/dead-letters', { before: 'end' })
   expect(await messagesOf(log)).toEqual([])
   await log.trim('sales', { before: 2 })
   expect((await messagesOf(log)).toSorted()).toEqual([

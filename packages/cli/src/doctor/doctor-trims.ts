@@ -12,6 +12,7 @@ import {
 import { shellWord } from '../arguments/command-line.js'
 import { messageOf } from '../output/failure.js'
 import { listHolds } from '../removal/holding-cursors.js'
+import { letterFindings } from './doctor-letters.js'
 import { backfillFindings } from './doctor-backfills.js'
 
 const namedTopicsMax = 20
@@ -33,6 +34,7 @@ export async function* trimFindings(log: EventLogApi): AsyncGenerator<Finding> {
     yield* projectionFindings(log, topics.length > 0)
     yield* await holdFindings(log)
     yield* await backfillFindings(log)
+    yield* await letterFindings(log)
   } catch (error) {
     yield* notListed(error)
   }

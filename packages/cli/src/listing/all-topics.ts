@@ -6,10 +6,14 @@ const pageSize = 1000
 const describedTogether = 32
 
 /** Yields the names of all topics, page by page. */
-export async function* topicPages(log: EventLogApi, prefix?: string): AsyncGenerator<string[]> {
+export async function* topicPages(
+  log: EventLogApi,
+  prefix?: string,
+  deadLetters?: boolean,
+): AsyncGenerator<string[]> {
   let after: string | undefined
   do {
-    const page = await log.topics({ prefix, after, limit: pageSize })
+    const page = await log.topics({ prefix, after, deadLetters, limit: pageSize })
     if (page.length > 0) yield page
     after = page.length === pageSize ? page.at(-1) : undefined
   } while (after !== undefined)
@@ -34,7 +38,7 @@ export async function mapSome<Item, Result>(
 export function countEvents(log: EventLogApi): Promise<number | undefined> {
   const counted = async (): Promise<number> => {
     let count = 0
-    for await (const page of topicPages(log)) {
+    for await (const page of topicPages(log, '', true)) {
       for (const topic of await mapSome(page, (name) => log.describe(name))) count += topic.count
     }
     return count

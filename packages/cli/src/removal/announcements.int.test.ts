@@ -27,14 +27,14 @@ beforeEach(async () => {
 test('a trim by time announces the dead letters that it takes along', async () => {
   await goethe(['consume', 'a', '-c', 'job', '--max-attempts', '1', '--exec', 'exit 3', '--drain'])
   const trim = (...args: string[]) => goethe(['trim', 'a', '--before', ...args])
-  expect((await trim('end', '--yes')).stderr).not.toContain('dead-letters')
-  expect((await trim('2026-02-01', '--dry-run', '--text')).stdout).not.toContain('dead-letters')
+  expect((await trim('seq:1', '--dry-run', '--text')).stdout).not.toContain('dead letter')
+  expect((await trim('end', '--yes')).stderr).toContain('Up to 3 dead letters')
   expect(jsonLines((await trim('now', '--dry-run', '--json')).stdout)).toEqual([
     { topic: 'a', wouldRemove: 0, wouldRemoveDeadLetters: 3 },
   ])
   const unasked = await trim('now')
   expect(unasked.code).toBe(2)
-  expect(unasked.stderr).toMatch(/removes 3 events of a\/dead-letters, .* count as lost/)
+  expect(unasked.stderr).toMatch(/Up to 3 dead letters .* count as lost/)
   await trim('now', '--yes')
   expect(jsonLines((await goethe(['cursors', 'a', '--json'])).stdout)).toMatchObject([{ lost: 3 }])
 })

@@ -1,41 +1,27 @@
-/** Computes which dead letters a trim takes along, so that the command can announce them. */
-import { type EventLogApi, type PositionInput, isGoetheError, systemClock } from '@goethe/core'
-import {
-  exactTime,
-  followsSource,
-  isTimePosition,
-  lastOldLetter,
-  letterTopicOf,
-} from '@goethe/core/internal'
-import { type Removal, removalBefore } from './removal.js'
+/** Counts the dead letters that may go with a trim, so that the command can announce them. */
+import { type EventLogApi, isGoetheError } from '@goethe/core'
+import { letterTopicOf, originOf } from '@goethe/core/internal'
+import type { Removal } from './removal.js'
 
-export interface LetterRemoval {
-  readonly topic: string
-  /** Undefined if the caller may not read the topic. */
-  readonly removal: Removal | undefined
-}
-
-/** Lists the dead-letter topics from which a trim of `source` removes events, or may do so. */
-export async function letterRemovals(
+/** The letters at the start of `SOURCE/dead-letters` whose originals are gone after the removal. Open ones may stay. */
+export async function countDueLetters(
   log: EventLogApi,
   source: string,
-  before: PositionInput,
-): Promise<LetterRemoval[]> {
-  if (!isTimePosition(before)) return []
+  { left }: Removal,
+): Promise<number> {
   const topic = letterTopicOf(source)
   try {
-    const { retention } = await log.describe(topic)
-    if (!followsSource(retention, (await log.describe(source)).retention)) return []
-    const time = exactTime('before', before as Date | string, systemClock())
-    const last = await lastOldLetter(log.read(topic), source, time)
-    const removal = last && (await removalBefore(log, topic, last.sequence + 1))
-    const further = await letterRemovals(log, topic, before)
-    // Few dead letters have dead letters, so a mere possibility of those is no news.
-    const known = further.filter((one) => one.removal !== undefined)
-    return removal?.count ? [{ topic, removal }, ...known] : known
+    if ((await log.describe(topic)).retention !== null) return 0
+    const goneThrough = (await log.describe(source)).last.sequence - left
+    let count = 0
+    for await (const letter of log.read(topic)) {
+      const origin = originOf(letter)
+      if (origin?.topic !== source || origin.sequence > goneThrough) break
+      count++
+    }
+    return count
   } catch (error) {
-    if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return []
-    if (isGoetheError(error, 'GOETHE_FORBIDDEN')) return [{ topic, removal: undefined }]
+    if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return 0
     throw error
   }
 }

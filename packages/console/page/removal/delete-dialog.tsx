@@ -38,7 +38,7 @@ export function DeleteDialog({ topic }: { topic: string }): JSX.Element {
           ? `${plural(description.count, 'event')} (${sizeText(description.bytes)})`
           : 'all its events'}
         {count > 0 && ` and the positions of ${atLeast}${plural(count, 'consumer')}`}. Its scheduled
-        events and the content of its dead letters go too. Nothing of it can come back.
+        events and its dead letters go too. Nothing of it can come back.
       </p>
       <Field label="Type the name of the topic" hint={topic} value={name} onChange={setName} />
     </Dialog>

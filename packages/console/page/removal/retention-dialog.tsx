@@ -15,7 +15,7 @@ import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { isInPostgres } from '../server/status.js'
 import { extentText } from './removal.js'
-import { type RetentionEffect, previewRetention } from './retention-preview.js'
+import { type RetentionRemoval, previewRetention } from './retention-preview.js'
 
 const limits = [
   { name: 'ageMs', label: 'Age', hint: '30d', parse: typedAge, print: durationInWords },
@@ -65,9 +65,9 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
       onAction={apply}
     >
       <p>
-        The log removes the oldest events when one of these is exceeded. Empty means no limit. Age
-        and size also apply to the topic's dead letters. Holds and idempotency keys can keep events
-        for longer.
+        The log removes the oldest events when one of these is exceeded. Empty means no limit.
+        Finished dead letters go with their events, and open ones by age or size. Holds and
+        idempotency keys can keep events for longer.
         {!may('read', topic) && ' This replaces the present limits, which you may not read.'}
       </p>
       {limits.map(({ name, label, hint }, at) => (
@@ -83,7 +83,7 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
       <Problem text={problem && `The present limits are unknown. ${problem}`} />
       <ActionPreview
         preview={preview}
-        textOf={(effect) => effectText(effect) + (effect.own?.count ? batchText(retention) : '')}
+        textOf={(effect) => effectText(effect) + (effect?.count ? batchText(retention) : '')}
       />
     </Dialog>
   )
@@ -105,7 +105,7 @@ function batchText({ bytes }: Retention): string {
     : ' Events that were written together may stay until all of them exceed the size.'
 }
 
-function effectText({ own, letters, unreadable }: RetentionEffect): string {
+function effectText(own: RetentionRemoval | null): string {
   const { hold } = own ?? {}
   const sentences = [
     own?.count ? `This removes ${extentText(own)}.` : 'This removes no event of the topic now.',
@@ -115,10 +115,7 @@ function effectText({ own, letters, unreadable }: RetentionEffect): string {
       `Within a day, it removes ${plural(own.laterCount, 'event')} with an old time and a recent arrival.`,
     own?.redacts &&
       'Older events behind younger ones vanish from reads by time, and are redacted once all cursors and consumers have passed them.',
-    letters?.count && `In ${letters.description.topic}, it removes ${extentText(letters)}.`,
-    unreadable && `It may also remove dead letters in ${unreadable}, which you may not read.`,
-    (own?.count || own?.laterCount || own?.redacts || letters?.count || unreadable) &&
-      'Removed events cannot come back.',
+    (own?.count || own?.laterCount || own?.redacts) && 'Removed events cannot come back.',
   ]
   return sentences.filter(Boolean).join(' ')
 }

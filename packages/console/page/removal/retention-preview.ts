@@ -1,29 +1,12 @@
 /** Finds what a new retention would remove at once. */
-import {
-  followsSource,
-  lastArrivalToAge,
-  letterRetention,
-  letterTopicOf,
-  nearestTime,
-  textOfTime,
-} from '@goethe/core/internal'
+import { lastArrivalToAge, nearestTime, textOfTime } from '@goethe/core/internal'
 import type { Retention, TopicDescription } from '../server/answers.js'
 import { describeTopic } from '../server/describe-topic.js'
 import { firstEvent } from '../server/first-event.js'
 import { logNow } from '../server/log-time.js'
 import type { RequestOptions } from '../server/request.js'
-import { may } from '../server/rights.js'
 import { type Removal, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
 import { endOfSize } from './size-limit.js'
-
-export interface RetentionEffect {
-  /** Undefined if there is no such topic. */
-  readonly own: RetentionRemoval | undefined
-  /** Undefined unless the topic has a dead-letter topic that takes the retention over, and that the user may read. */
-  readonly letters: Removal | undefined
-  /** The dead-letter topic, if it may take the retention over, but the user may not read it. */
-  readonly unreadable: string | undefined
-}
 
 export interface RetentionRemoval extends Removal {
   /** So many further events are too old, but stay for a while because they have just arrived. */
@@ -32,24 +15,14 @@ export interface RetentionRemoval extends Removal {
   readonly redacts: boolean
 }
 
+/** Resolves with null if there is no such topic. */
 export async function previewRetention(
   topic: string,
   retention: Retention,
   options: RequestOptions,
-): Promise<RetentionEffect> {
-  const inherited = letterRetention(retention)
-  const letterTopic = letterTopicOf(topic)
-  const [own, letters, now] = await Promise.all([
-    describeTopic(topic, options),
-    inherited && may('read', letterTopic) ? describeTopic(letterTopic, options) : undefined,
-    logNow(options),
-  ])
-  const follows = letters && followsSource(letters.retention, own?.retention)
-  return {
-    own: own && (await removalBy(own, retention, now, options)),
-    letters: follows ? await removalBy(letters, inherited!, now, options) : undefined,
-    unreadable: inherited && !may('read', letterTopic) ? letterTopic : undefined,
-  }
+): Promise<RetentionRemoval | null> {
+  const [own, now] = await Promise.all([describeTopic(topic, options), logNow(options)])
+  return own === undefined ? null : await removalBy(own, retention, now, options)
 }
 
 async function removalBy(

@@ -42,7 +42,7 @@ export function TrimDialog({ topic }: { topic: string }): JSX.Element {
   const preview = usePreview(position, (end, options) => previewTrim(topic, end, options))
   const { result, problem } = preview
   const uncounted = useAnswer(problem === undefined ? undefined : position, { load: fixedPosition })
-  const before = result?.letters?.before ?? (result?.count ? endOf(result) : uncounted.result)
+  const before = result?.lettersBefore ?? (result?.count ? endOf(result) : uncounted.result)
   const trim = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'trim'])
     const body = { before }
@@ -92,26 +92,21 @@ function endOf({ kept, description }: Trim): string {
 
 function effectText(trim: Trim | null): string {
   if (trim === null) return 'The topic has no events.'
-  const { count, hold, keepsOlder, letters } = trim
+  const { count, hold, keepsOlder, lettersBefore: letters } = trim
   const sentences = [
     `This removes ${extentText(trim)}.`,
     keepsOlder && 'Older events that have arrived after a younger one stay.',
     hold && `${hold.consumer} holds ${plural(hold.count, 'more event')}. ${holdAdvice}`,
     hold && letters && 'If that hold ends before you confirm, they go too.',
-    ...(letters?.removals ?? []).map(
-      (one) => `In ${one.description.topic}, it removes ${extentText(one)}.`,
-    ),
-    letters?.unreadable &&
-      `It may also remove dead letters in ${letters.unreadable}, which you may not read.`,
-    letters && 'Dead letters that nobody has retried or discarded count as lost.',
+    letters &&
+      'Their dead letters go too. Those that nobody has retried or discarded go only after their hold, and count as lost.',
     (count > 0 || letters) && 'Removed events cannot come back.',
   ]
   return sentences.filter(Boolean).join(' ')
 }
 
 function outcomeOf({ count, heldBy }: Trimmed, preview: Trim | undefined): Outcome {
-  const also = preview?.letters?.removals.length ? ', and old dead letters' : ''
-  const removed = `Removed ${plural(count, 'event')}${also}.`
+  const removed = `Removed ${plural(count, 'event')}.`
   const holder = heldBy ?? preview?.hold?.consumer
   if (holder !== undefined) return shortfall(`${removed} ${holder} holds the rest. ${holdAdvice}`)
   if (count >= (preview?.count ?? 1)) return done(removed)

@@ -12,23 +12,13 @@ import { loadLastId } from '../server/last-id.js'
 import { logNow } from '../server/log-time.js'
 import { inLogOrderAfter } from '../server/places.js'
 import type { RequestOptions } from '../server/request.js'
-import { may } from '../server/rights.js'
-import { previewLetters } from './letter-preview.js'
 import { type Removal, removalOf, sequenceOfId, sequenceOfTime } from './removal.js'
 
 export interface Trim extends Removal {
   /** True if events before the time stay, because they have arrived after a younger one. */
   readonly keepsOlder: boolean
-  /** Only for a trim by time that may take dead letters along. */
-  readonly letters?: TrimmedLetters | undefined
-}
-
-interface TrimmedLetters {
-  /** The request must name this time, because a trim by id leaves the dead letters. */
-  readonly before: string
-  readonly removals: readonly Removal[]
-  /** The dead-letter topic, if the user may not read it. */
-  readonly unreadable: string | undefined
+  /** Only for a trim by time of a topic with dead letters. The request must name this time, because a trim by id leaves the open ones. */
+  readonly lettersBefore?: string | undefined
 }
 
 /** Resolves with null if there is no such topic. */
@@ -46,15 +36,11 @@ export async function previewTrim(
     return { ...(await removalOf(description, { end, now }, options)), keepsOlder: false }
   }
   const past = notAhead(value, now)
-  const removals = await previewLetters(description, { time: past, now }, options)
-  const unreadable = may('read', letterTopicOf(topic)) ? undefined : letterTopicOf(topic)
-  const letters =
-    removals.length > 0 || unreadable !== undefined
-      ? { before: textOfTime(past, true), removals, unreadable }
-      : undefined
-  const time = letters ? past : value
+  const letters = await describeTopic(letterTopicOf(topic), options)
+  const lettersBefore = letters?.count && !letters.retention ? textOfTime(past, true) : undefined
+  const time = lettersBefore ? past : value
   const end = await sequenceOfTime(topic, time, options)
-  const removal = { letters, ...(await removalOf(description, { end, now }, options)) }
+  const removal = { lettersBefore, ...(await removalOf(description, { end, now }, options)) }
   if (removal.kept === undefined || removal.hold) return { ...removal, keepsOlder: false }
   const older = { topic, until: textOfTime(time), from: inLogOrderAfter(removal.kept.id) }
   const found = await firstEvent(older, options)

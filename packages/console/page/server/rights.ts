@@ -1,4 +1,5 @@
 /** What the user may do. The page shows only that, and the server checks it again. */
+import { letterTopicOf, prefixCovers } from '@goethe/core/internal'
 import { Store } from '../store.js'
 
 export type Right = 'read' | 'append' | 'consume' | 'admin'
@@ -31,9 +32,10 @@ export function readableScopes(): string[] {
   return all.filter((one) => !all.some((other) => other !== one && covers(other, one)))
 }
 
-/** Whether a scope has a topic. A scope is a topic, or a prefix with a final `*`. */
+/** Whether a scope has a topic, or the topic of these dead letters. A scope is a topic, or a prefix with a final `*`. */
 export function covers(scope: string, topic: string): boolean {
-  return scope.endsWith('*') ? topic.startsWith(scope.slice(0, -1)) : scope === topic
+  if (scope.endsWith('*')) return prefixCovers(scope.slice(0, -1), topic)
+  return scope === topic || letterTopicOf(scope) === topic
 }
 
 function granted(right: Right): string[] {

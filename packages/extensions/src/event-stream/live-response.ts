@@ -16,7 +16,6 @@ import {
   describeValue,
   exactTime,
   isTimePosition,
-  isUnaskedLetter,
   logOrderKey,
 } from '@goethe/core/internal'
 import { type LiveRequest, checkRequest, isKnownHttp1, resumeIdOf } from './live-request.js'
@@ -188,7 +187,7 @@ async function firstIdOf(events: EventBatches): Promise<bigint | undefined> {
   return undefined
 }
 
-/** Leaves out each `isUnaskedLetter`. A generator would not do, because its `return` waits for the next event. */
+/** A server of release 0.14 sends dead letters to a reader of '*'. A generator would not do, because its `return` waits for the next event. */
 function withoutLetters(topics: ReadTopics, events: EventBatches): EventBatches {
   const selector = checkReadTopics(topics)
   if (selector.type !== 'prefix') return events
@@ -198,7 +197,7 @@ function withoutLetters(topics: ReadTopics, events: EventBatches): EventBatches 
       for (;;) {
         const next = await all.next()
         if (next.done === true) return next
-        const value = next.value.filter((event) => !isUnaskedLetter(selector, event))
+        const value = next.value.filter((event) => selector.matches(event.topic))
         if (value.length > 0) return { done: false, value }
       }
     },

@@ -2,7 +2,13 @@
  * Parses events as `goethe read --json`, `goethe export` and the HTTP API write them: JSON objects
  * with a payload, and with the topic, the type and all else that the log knows about the event.
  */
-import { type EventAttributes, eventIdOfText, hasRecords, isOwnTopic } from '@goethe/core/internal'
+import {
+  type EventAttributes,
+  eventIdOfText,
+  hasRecords,
+  isLetterTopic,
+  isOwnTopic,
+} from '@goethe/core/internal'
 import { bytesOfBase64, bytesOfHex, compactJson, lostNumberOfJson } from '@goethe/protocol/text'
 import { withArrayAdvice } from './array-advice.js'
 import { type Attributes, joinedAttributes } from './new-event.js'
@@ -37,7 +43,10 @@ export function exportedRecordParser(
     if (typeof topic === 'string' && idTime !== undefined && payload !== undefined) {
       const time = exactTimeOf(idTime, writtenTimeOf(json, times, place, topic))
       const joined = joinedAttributes(attributesOf(json, place), attributes, place, true)
-      const isRecord = isOwnTopic(topic) || hasRecords(joined?.metadata ?? {}, joined?.tags ?? [])
+      const isRecord =
+        isOwnTopic(topic) ||
+        isLetterTopic(topic) ||
+        hasRecords(joined?.metadata ?? {}, joined?.tags ?? [])
       return { topic, payload, attributes: joined, time, keepRecords: isRecord || undefined }
     }
     throw new InputError(

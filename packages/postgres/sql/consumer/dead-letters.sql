@@ -20,25 +20,15 @@ create function goethe.share_letters(of_topic text) returns void language sql as
   select pg_advisory_xact_lock_shared('goethe.letters'::regclass::oid::int, hashtext(of_topic))
 $$;
 
--- What a default dead-letter topic takes over from the retention of its source; see letter-topic.ts
--- in core.
-create function goethe.letter_retention(source jsonb) returns jsonb language sql stable as $$
-  select nullif(
-    jsonb_strip_nulls(jsonb_build_object('ageMs', source->'ageMs', 'bytes', source->'bytes')), '{}')
-$$;
-
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless
 -- that is gone. The rest comes from the event's row. The caller holds the log's lock, and sets a
--- mark afterwards. If the letter creates a topic that { isDefault }, that takes over the retention
--- of its source, unless it has one.
+-- mark afterwards.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint)
 returns void language plpgsql as $$
 declare
   e goethe.stored_events;
   stored record;
   source text := split_part(letter->>'originTopics', E'\t', 1);
-  inherits boolean := jsonb_exists(letter, 'isDefault')
-    and not exists (select from goethe.topics where topic = letter->>'topic');
 begin
   select * into e
   from goethe.stored_events
@@ -61,13 +51,6 @@ begin
   -- The last column is `is_settled`.
   insert into goethe.letters
   values (letter->>'topic', stored.id, stored.sequence, c.consumer, c.topics, source, false);
-  if inherits then
-    -- The next run of retention must look at the topic; see retention.sql.
-    update goethe.topics
-    set held_by = '', due_at = 0, retention = goethe.letter_retention(
-      (select s.retention from goethe.topics s where s.topic = source))
-    where topic = letter->>'topic' and retention is null;
-  end if;
 end $$;
 
 -- The cursors of a consumer's name that have a position and read a topic.

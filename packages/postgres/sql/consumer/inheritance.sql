@@ -119,6 +119,60 @@ language sql immutable as $$
   select coalesce((heir.sources->>source.topics)::bigint = source.last_use, false)
 $$;
 
+-- The topics of the cursors that have inherited from this one. Among the cursors of a name, a topic
+-- belongs to the one that has inherited it last, and the others neither hold nor count it; see
+-- ceded-topics.ts in core. Only a source with several topics can stay.
+create function goethe.ceded_topics(c goethe.cursors) returns setof text
+language plpgsql stable as $$
+begin
+  if goethe.is_several(c.topics) is not true then return; end if;
+  return query
+    select heir.topics::text collate "default"
+    from goethe.namesakes(c.topics, c.consumer) heir
+    where goethe.has_inherited(heir, c) and not goethe.has_inherited(c, heir);
+end $$;
+
+create function goethe.has_ceded(c goethe.cursors, topic text) returns boolean
+language plpgsql stable as $$
+begin
+  return exists (
+    select
+    from unnest(goethe.readers_of(c.consumer, topic)) heir
+    where goethe.has_inherited(heir, c) and not goethe.has_inherited(c, heir));
+end $$;
+
+-- The name of a list of the topics that are left to a cursor; null if it has ceded none.
+create function goethe.topics_left(c goethe.cursors) returns text language plpgsql stable as $$
+declare
+  ceded text[] := array(select goethe.ceded_topics(c));
+  prefix text := substr(c.topics, 3);
+begin
+  if ceded = '{}' then return null; end if;
+  return '*::' || array_to_string(array(
+    select topic
+    from unnest(coalesce(
+      goethe.list_in(c.topics), goethe.selected_by(prefix, goethe.topics_with(prefix, null)))) topic
+    where not exists (select from unnest(ceded) topics where goethe.reads(topics, topic))), ':');
+end $$;
+
+-- The deliveries of a cursor outside the topics that are left to it. A rollback needs them.
+create function goethe.count_ceded(
+  c goethe.cursors, topics_left text,
+  out total bigint, out waiting bigint
+) language plpgsql stable as $$
+begin
+  total := 0;
+  waiting := 0;
+  if (topics_left <> c.topics) is not true then return; end if;
+  select count(*), count(*) filter (where d.due_at is null)
+  into total, waiting
+  from goethe.deliveries d
+  where d.cursor = c.number
+    and not d.is_replay
+    and not goethe.reads(topics_left, d.topic)
+    and d.id > goethe.gone_through(d.topic);
+end $$;
+
 -- The cursors from which the consumer of a request has yet to inherit. { inheritsIfNew } is
 -- { inherits } for one without a position. Otherwise a consumer only takes its progress back from
 -- its own heirs, as after a rollback.

@@ -20,7 +20,7 @@ language sql immutable as $$
   select c.bounded_hold and starts_with(c.consumer, 'projection-')
 $$;
 
--- The cursors that read a topic, alone or with others.
+-- The cursors that read a topic, alone or with others, and have not ceded it.
 create function goethe.readers_of(of_topic text) returns setof goethe.cursors
 language sql stable as $$
   select *
@@ -30,7 +30,7 @@ language sql stable as $$
   select *
   from goethe.cursors
   where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)
-    and not goethe.skips_letters(topics, of_topic)
+    and not goethe.has_ceded(cursors, of_topic)
 $$;
 
 -- No consumer gets a server's own records, so none holds them.

@@ -35,7 +35,9 @@ begin
   -- For a prefix, this tries a short scan, then a look into each topic, and then a long scan.
   foreach bound in array array[10000, 100000] loop
     exit when topics is not null;
-    select count(*) filter (where starts_with(topic, prefix) and number <= bound), count(*) > bound
+    select
+      count(*) filter (where goethe.prefix_selects(prefix, topic, false) and number <= bound),
+      count(*) > bound
     into count, is_partial
     from (
       select topic, row_number() over (order by id) as number
@@ -46,6 +48,7 @@ begin
     if not is_partial or bound = 100000 then return; end if;
     topics := goethe.topics_with(prefix, 1001);
     if cardinality(topics) > 1000 then topics := null; end if;
+    topics := goethe.selected_by(prefix, topics);
   end loop;
   count := goethe.count_in_topics(topics, after, through);
   is_partial := false;
@@ -56,9 +59,11 @@ create function goethe.count_between(of_topics text, after bigint, through bigin
 language plpgsql stable as $$
 declare
   counted record := goethe.count_within_bounds(of_topics, after, through);
+  prefix text := substr(of_topics, 3);
 begin
   if not counted.is_partial then return counted.count; end if;
-  return goethe.count_in_topics(goethe.topics_with(substr(of_topics, 3), null), after, through);
+  return goethe.count_in_topics(
+    goethe.selected_by(prefix, goethe.topics_with(prefix, null)), after, through);
 end $$;
 
 -- Counts up to 100,000 deliveries of a cursor by their states, and fetches none of their events.

@@ -66,20 +66,15 @@ declare
   query jsonb := request->'query';
   mark bigint := goethe.last_mark();
   after bigint := coalesce(c.read_id, 0);
+  own_topics text := coalesce(goethe.topics_left(c), request->>'topics');
   lag bigint;
   page record;
 begin
   if query is null then
     lag := goethe.count_open_deliveries(c.number)
-      + goethe.count_between(request->>'topics', after, mark)
+      - (goethe.count_ceded(c, own_topics)).total
+      + goethe.count_between(own_topics, after, mark)
       - (select count(*) from goethe.settled_ahead(c));
-    -- A plain cursor cannot commit the dead letters that it skips. A consumer passes them.
-    if lag > 0 and c.team is null and goethe.list_in(request->>'topics') is null then
-      lag := lag - (
-        select count(*)
-        from goethe.letters l
-        where l.id > after and l.id <= mark and goethe.skips_letters(request->>'topics', l.topic));
-    end if;
     return to_jsonb(lag);
   end if;
   lag := (select count(*) from goethe.open_deliveries(c.number, query));
@@ -87,7 +82,7 @@ begin
   loop
     select count(*) as count, max(id) as last_id
     into page
-    from goethe.find(goethe.search_in(request->>'topics', query), after, mark, 10000);
+    from goethe.find(goethe.search_in(own_topics, query), after, mark, 10000);
     lag := lag + page.count;
     if page.count < 10000 then return to_jsonb(lag); end if;
     after := page.last_id;

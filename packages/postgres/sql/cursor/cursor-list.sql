@@ -39,12 +39,14 @@ declare
   loss goethe.losses := (select l from goethe.losses l where l.cursor = c.number and l.count > 0);
   settled bigint := (select count(*) from goethe.settled_ahead(c));
   unfinished record := goethe.count_deliveries(c.number, goethe.time_at(c, now));
+  own_topics text := coalesce(goethe.topics_left(c), c.topics);
+  ceded record := goethe.count_ceded(c, own_topics);
   -- The events behind `read_id`, and those between the position and `read_id`.
-  ahead record := goethe.count_within_bounds(c.topics, c.read_id, mark);
+  ahead record := goethe.count_within_bounds(own_topics, c.read_id, mark);
   passed record := goethe.count_within_bounds(c.topics, handled.id, c.read_id);
   -- Without any event ahead, an empty range saves the search.
   unread record := goethe.count_unread(
-    c,
+    jsonb_populate_record(c, jsonb_build_object('topics', own_topics)),
     ahead.count - settled,
     case when ahead.count > 0 or ahead.is_partial then mark else c.read_id end);
 begin
@@ -58,11 +60,13 @@ begin
     'boundedHold', nullif(c.bounded_hold, false),
     'lost', loss.count,
     'lastLostAt', loss.at::text,
-    'lag', unfinished.total + ahead.count - settled,
+    'lag', unfinished.total - ceded.total + ahead.count - settled,
     'isLagPartial', nullif(unfinished.is_partial or ahead.is_partial, false),
-    'waiting', unfinished.waiting + unread.count,
+    'waiting', greatest(unfinished.waiting - ceded.waiting, 0) + unread.count,
     'isWaitingPartial', nullif(unfinished.is_partial or unread.is_partial, false),
-    'oldestWaitingAt', least(unfinished.oldest_id, unread.oldest_id)::text,
+    'oldestWaitingAt', least(
+      case when unfinished.waiting > ceded.waiting then unfinished.oldest_id end,
+      unread.oldest_id)::text,
     'acknowledgedAhead', greatest(passed.count - unfinished.own, 0) + settled,
     'inFlight', nullif(unfinished.begun, 0),
     'retrying', nullif(unfinished.delayed, 0),

@@ -19,15 +19,8 @@ $$;
 
 -- Whether a cursor with these topics reads a topic.
 create function goethe.reads(topics text, topic text) returns boolean language sql immutable as $$
-  select coalesce(topic = any (goethe.list_in(topics)), starts_with(topic, substr(topics, 3)))
-$$;
-
--- Whether a cursor with these topics skips the dead letters of a topic; see `skips_letters_of`.
-create function goethe.skips_letters(topics text, topic text) returns boolean
-language sql immutable as $$
-  select goethe.list_in(topics) is null
-    and goethe.reads(topics, topic)
-    and goethe.skips_letters_of(substr(topics, 3), topic)
+  select coalesce(
+    topic = any (goethe.list_in(topics)), goethe.prefix_selects(substr(topics, 3), topic, false))
 $$;
 
 -- The search for the events that a consumer of these topics gets with this query.

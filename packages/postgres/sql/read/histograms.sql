@@ -173,6 +173,7 @@ begin
     if cost is null then
       topics := goethe.topics_with(prefix, bound / topic_cost + 1);
       if cardinality(topics) <= bound / topic_cost then
+        topics := goethe.selected_by(prefix, topics);
         cost := row_cost * (
           select coalesce(sum(least(events, ends)), 0)
           from unnest(topics) topic, goethe.costs_of_buckets(topic, after, through, request));
@@ -186,14 +187,13 @@ end $$;
 
 -- The results for { topic or prefix, after, through, intervalNs }, in the order of time. With
 -- { byTime }, an event that is out of order counts at its own time. Before 1970, { earlyAfter } and
--- { earlyThrough } replace the bounds, because version 7 of the schema would fail on those times. A
--- prefix leaves out the dead letters that its reads skip. age-floors.sql explains { floors }.
+-- { earlyThrough } replace the bounds, because version 7 of the schema would fail on those times.
+-- age-floors.sql explains { floors }.
 create function goethe.count_by_interval(request jsonb) returns jsonb
 language plpgsql stable set jit = off set plan_cache_mode = force_custom_plan as $$
 declare
   interval_ns bigint := request->>'intervalNs';
   parts jsonb;
-  letters jsonb;
   expired jsonb;
 begin
   if not goethe.knows_enough(request, 8) and (request->>'after')::bigint < 0 then
@@ -210,9 +210,8 @@ begin
     expired := goethe.count_below_floors(request);
   end if;
   parts := goethe.count_all_by_interval(request);
-  if request->>'prefix' <> '' then letters := goethe.count_skipped_letters(request); end if;
-  if letters is null and expired is null then return parts; end if;
-  -- A result may stand for its whole bucket, so both are subtracted from that.
+  if expired is null then return parts; end if;
+  -- A result may stand for its whole bucket, so the expired events are subtracted from that.
   return (
     select coalesce(jsonb_agg(jsonb_build_array(number, count, bytes) order by number), '[]')
     from (
@@ -220,51 +219,12 @@ begin
         min((part->>0)::bigint) as number,
         sum((part->>1)::bigint) as count,
         sum((part->>2)::bigint) as bytes
-      from jsonb_array_elements(parts || coalesce(letters, '[]') || coalesce(expired, '[]')) part
+      from jsonb_array_elements(parts || expired) part
       group by goethe.end_of_bucket((part->>0)::numeric * interval_ns, request)) buckets
     where count > 0);
 end $$;
 
--- Negative results for the dead letters that the prefix of that request skips; null if there are
--- none.
-create function goethe.count_skipped_letters(request jsonb) returns jsonb
-language plpgsql stable as $$
-declare
-  prefix text := request->>'prefix';
-  after bigint := request->>'after';
-  through bigint := request->>'through';
-  mark bigint := goethe.last_mark();
-  interval_ns bigint := request->>'intervalNs';
-  is_by_time boolean := jsonb_exists(request, 'byTime')
-    and goethe.has_times(jsonb_build_object('prefix', prefix));
-begin
-  return (
-    select jsonb_agg(jsonb_build_array(number, -count, -bytes))
-    from (
-      select goethe.interval_at(goethe.ms_of_time(e.at), interval_ns) as number,
-        count(*), sum(e.size) as bytes
-      from goethe.letters l,
-        lateral (
-          select
-            case when is_by_time then goethe.time_of(id, tags) else id end as at,
-            octet_length(payload) as size
-          from goethe.stored_events
-          where id = l.id
-          offset 0) e
-      where l.topic >= prefix
-        and l.topic < goethe.prefix_end(prefix)
-        and goethe.skips_letters_of(prefix, l.topic)
-        and l.id <= mark
-        and (is_by_time or (l.id > after and l.id <= through))
-        and e.at > after
-        and e.at <= through
-        -- `count_below_floors` has the earlier ones.
-        and (not is_by_time
-          or (goethe.ms_of_time(e.at) < goethe.floor_of(l.topic, request)) is not true)
-      group by 1) intervals);
-end $$;
-
--- The results for that request, with all dead letters.
+-- The results for that request, with the expired events.
 create function goethe.count_all_by_interval(request jsonb) returns jsonb
 language plpgsql stable set jit = off set plan_cache_mode = force_custom_plan as $$
 declare
@@ -274,7 +234,7 @@ declare
   interval_ns bigint := request->>'intervalNs';
   topics text[] := array[request->>'topic'];
   search jsonb := jsonb_build_object(
-    'prefix', prefix, 'topics', case when prefix is null then topics end);
+    'prefix', prefix, 'topics', case when prefix is null then topics end, 'skips_letters', true);
 begin
   if jsonb_exists(request, 'byTime') and goethe.has_times(search) then
     -- time-totals.sql corrects the counts by id.
@@ -300,5 +260,6 @@ begin
       where e.id > after
         and e.id <= through
         and (prefix = '' or (e.topic >= prefix and e.topic < goethe.prefix_end(prefix)))
+        and goethe.prefix_selects(prefix, e.topic, false)
       group by 1) intervals);
 end $$;

@@ -5,13 +5,32 @@
 -- `items`, and an event must fit one of them.
 --
 -- With `skips_copies`, a search leaves out the dead letters of events in the same topics, and a
--- server's records about other topics. With `skips_letters`, it leaves out only the dead letters
--- of `skips_letters_of`. Only a dead letter has `origin_topics`.
+-- server's records about other topics. With that or `skips_letters`, its prefix does not select
+-- the dead letters of its topics. Only a dead letter has `origin_topics`.
+
+-- Whether a prefix selects a topic; see letter-names.ts in core. A `TOPIC/dead-letters` is selected
+-- by its whole name, or `with_letters` together with its topic.
+create function goethe.prefix_selects(prefix text, topic text, with_letters boolean) returns boolean
+language sql immutable as $$
+  select starts_with(topic, prefix)
+    and (right(topic, 13) <> '/dead-letters'
+      or topic = prefix
+      or (with_letters
+        and (right(prefix, 13) = '/dead-letters'
+          or starts_with(regexp_replace(topic, '(/dead-letters)+$', ''), prefix))))
+$$;
+
+-- Those of these topics that a prefix selects, without their dead letters. Null stays null.
+create function goethe.selected_by(prefix text, topics text[]) returns text[]
+language sql immutable strict as $$
+  select array(select t from unnest(topics) t where goethe.prefix_selects(prefix, t, false))
+$$;
 
 create function goethe.has_topic(s goethe.search, topic text) returns boolean
 language sql immutable as $$
   select (s.topics is null or topic = any (s.topics))
-    and (s.prefix is null or starts_with(topic, s.prefix))
+    and (s.prefix is null or goethe.prefix_selects(
+      s.prefix, topic, s.skips_copies is not true and s.skips_letters is not true))
 $$;
 
 create function goethe.has_any_topic(s goethe.search, topics text[]) returns boolean
@@ -19,16 +38,7 @@ language sql immutable as $$
   select exists (select from unnest(topics) topic where goethe.has_topic(s, topic))
 $$;
 
--- Whether a prefix covers a default dead-letter topic without naming it; see `isUnaskedLetter` in
--- core.
-create function goethe.skips_letters_of(prefix text, topic text) returns boolean
-language sql immutable as $$
-  select prefix is not null
-    and topic <> prefix
-    and right(topic, 13) = '/dead-letters'
-$$;
-
--- The search of a reader. For a prefix, `skips_letters` is the default; see `hidesLetters` in core.
+-- The search of a reader. Release 0.14 leaves out `skips_letters`, and expects it for a prefix.
 create function goethe.search_of_read(search jsonb) returns jsonb language sql immutable as $$
   select case when search->>'prefix' <> '' then '{"skips_letters":true}' || search else search end
 $$;
@@ -40,10 +50,6 @@ language sql immutable as $$
     and (s.types is null or e.type = any (s.types))
     and (s.tags is null or e.tags @> s.tags)
     and case
-      when e.origin_topics is not null
-        and (s.skips_copies or s.skips_letters)
-        and goethe.skips_letters_of(s.prefix, e.topic)
-        then false
       when s.skips_copies is not true then true
       -- Only a search that asks for a server's own topics gets them.
       when starts_with(e.topic, '.stream/')

@@ -315,6 +315,7 @@ begin
     if keys is null then
       keys := goethe.topics_with(s.prefix, goethe.topics_worth(bound) + 1);
       exit when cardinality(keys) > goethe.topics_worth(bound);
+      keys := array(select topic from unnest(keys) topic where goethe.has_topic(s, topic));
     end if;
     -- Each call of `entries` names its path by a constant, so that its plan has only that index.
     if cardinality(keys) <> 1 then

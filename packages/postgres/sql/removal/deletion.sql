@@ -45,11 +45,6 @@ end $$;
 -- lock.
 create function goethe.drop_topic(of_topic text, now bigint) returns void language plpgsql as $$
 begin
-  -- Dead letters that have followed the topic will follow a new one with its name.
-  update goethe.topics
-  set retention = retention || goethe.orphan_mark()
-  where topic = of_topic || '/dead-letters'
-    and retention = goethe.letter_retention(goethe.retention_of(of_topic));
   delete from goethe.topics
   where topic = of_topic;
   if found then perform goethe.note_deletion(of_topic, now); end if;
@@ -165,7 +160,10 @@ begin
      limit 1),
     (goethe.hold_up_to(of_topic, last_id, '{}')).consumer,
     (goethe.bounded_hold_up_to(
-      of_topic, goethe.hold_bound_at(goethe.now(request)), last_id, '{}')).consumer);
+      of_topic, goethe.hold_bound_at(goethe.now(request)), last_id, '{}')).consumer,
+    goethe.letter_holder(
+      coalesce(request->>'letters', of_topic || '/dead-letters'),
+      goethe.hold_bound_at(goethe.now(request))));
   return case when holder is not null then jsonb_build_object('heldBy', holder) end;
 end $$;
 

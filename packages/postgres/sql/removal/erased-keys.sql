@@ -114,7 +114,9 @@ begin
   where topic >= next_topic and topic > ''
   order by topic, id
   limit 1;
-  while goethe.reads(erased_topics, next_topic) and cardinality(row_ids) < count_max loop
+  while (next_topic = erased->>'topic' or starts_with(next_topic, erased->>'prefix'))
+    and cardinality(row_ids) < count_max
+  loop
     row_ids := row_ids || array(
       select ctid
       from goethe.key_starts

@@ -61,7 +61,6 @@ begin
       || jsonb_build_object('skips_copies', goethe.is_several(b.topics)),
     b.read_id, through, 1, true) last
   where b.number in (select number from concerned)
-    and not (last.origin_topics is not null and goethe.skips_letters(b.topics, of_topic))
   on conflict (cursor) do update
   set missed_to = excluded.missed_to,
     missed_since = excluded.missed_since,

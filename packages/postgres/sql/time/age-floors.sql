@@ -122,6 +122,7 @@ begin
         select topic, goethe.time_of_ms(ms) as at
         from goethe.topics, goethe.floor_of(topic, request) ms
         where retention is not null and topic >= prefix and topic < goethe.prefix_end(prefix)
+          and goethe.prefix_selects(prefix, topic, false)
           and goethe.time_of_ms(ms) > after
         offset 0) floors,
       jsonb_array_elements(goethe.count_all_by_interval((request - 'prefix')

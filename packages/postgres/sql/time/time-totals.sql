@@ -73,6 +73,7 @@ begin
       lateral (select * from goethe.stored_events where id = unmarked offset 0) e,
       goethe.corrections_of(id, tags)) totals
   where topic between first_topic and last_topic and minute >= low and minute < high
+    and goethe.prefix_selects(first_topic, topic, false)
   group by 1;
 end $$;
 

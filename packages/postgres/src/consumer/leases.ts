@@ -137,6 +137,7 @@ function letterTopicFor(
 ): Pick<Settlement, 'deadLetter' | 'isDefault'> {
   if (deadLetter !== undefined) return { deadLetter }
   const source = (isReplay && originalOf(stored)) || stored
+  // Only version 7 of the schema needs `isDefault`, to copy the retention.
   return { deadLetter: letterTopicOf(source.topic), isDefault: true }
 }
 

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import type { Delivery } from '@goethe/core/engine'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { anyMatch } from '../../../core/src/contract/consumer/open-workers.js'
 import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { ignoreIfLate, untilInTime } from '../../tests-support/short-deadlines.js'
@@ -25,7 +26,7 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     await log.append('mails', ['first', 'second'])
     const held = await nextOf(log.consumer(['mails', 'texts'], 'mailer', { maxInFlight: 1 }))
     await database.pool.query(`update ${log.schema}.instances set lives_until = now()`)
-    const heir = log.consumer('mails', 'mailer', { inheritProgress: true })
+    const heir = log.consumer('mails', 'mailer', { inheritProgress: true, ...anyMatch })
     expect((await nextOf(heir)).event.text()).toBe('first')
     await expect(held.ack()).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
   })

@@ -22,5 +22,6 @@ export function searchOf(
     // Each item replaces both fields of the one before.
     items: only ? undefined : items.map(({ types = null, tags = null }) => ({ types, tags })),
     skips_copies: (skipsCopies && selector.type !== 'topic') || undefined,
+    skips_letters: selector.type === 'prefix' && !skipsCopies ? !selector.hasLetters : undefined,
   }
 }

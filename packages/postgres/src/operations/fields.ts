@@ -28,8 +28,7 @@ export interface Search {
   readonly tags?: readonly string[] | undefined
   readonly items?: readonly object[] | undefined
   readonly skips_copies?: true | undefined
-  /** For a read of a prefix, the default is true. */
-  readonly skips_letters?: false
+  readonly skips_letters?: boolean | undefined
   /** The search looks only at these events, in this order. */
   readonly ids?: readonly Id[] | undefined
 }

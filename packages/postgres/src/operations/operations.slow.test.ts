@@ -17,13 +17,14 @@ const neverSent: Record<string, string[]> = {
   news: ['isAsked'],
   append: ['isAsked'],
   describe_progress: ['isAsked'],
+  due_letters: ['byTime', 'throughId'],
 }
 
 /** The SQL stores these members of requests whole, without a look at all their keys. */
 const storedWhole = ['retention', 'state', 'spans']
 
 /** The last release's schema reads these, and new processes may run on it. */
-const readByLastRelease = ['keepsTime']
+const readByLastRelease = ['keepsTime', 'isDefault', 'letters']
 
 const isOwn = ({ path }: TableKey): boolean => path.length === 1
 const textOf = ({ path }: TableKey): string => path.join('.')
@@ -54,7 +55,7 @@ describe.each(readOperationTable())('the operation $name', ({ name, request, ans
     const sent = request.filter(isOwn).map(textOf)
     const known = [...sent, ...added, ...commonKeys, ...(neverSent[name] ?? [])]
     expect({
-      unread: sent.filter((key) => !read.has(key)),
+      unread: sent.filter((key) => !read.has(key) && !readByLastRelease.includes(key)),
       unsent: [...read].filter((key) => !known.includes(key)),
       // Another operation may read a member later, or share its type.
       unreadMembers: request

@@ -6,6 +6,7 @@ import {
   hasOtherLastEvent,
   hasScheduledEvents,
   isHeldTopic,
+  letterTopicOf,
   topicNotFoundError,
 } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
@@ -18,7 +19,13 @@ export async function deletionStep(
   topic: string,
   { lastId, ifUnused }: DeleteConditions,
 ): Promise<ErasureState | undefined> {
-  const request = { name, topic, lastId: lastId?.toString(), ifUnused }
+  const request = {
+    name,
+    topic,
+    lastId: lastId?.toString(),
+    ifUnused,
+    letters: letterTopicOf(topic),
+  }
   // A repeated step gets the response of its first attempt, also if the topic was created again since.
   const step = await database.changeOnce('delete_topic_if', request)
   if (step === null) throw topicNotFoundError(topic)

@@ -13,6 +13,8 @@ import {
   placeOfTime,
   redactorOfLetters,
   redactorOfMatches,
+  wholeLog,
+  withLetters,
 } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
 import { idMax } from '../database/ids.js'
@@ -95,7 +97,7 @@ async function removeWaiting(
 ): Promise<number> {
   const { query, period } = redactionOf(task) ?? {}
   if (period !== undefined) return 0
-  const search = searchOf(checkSelector(selectorOf(task)), query, false)
+  const search = searchOf(withLetters(checkSelector(selectorOf(task))), query, false)
   return await removeScheduled(database, search, options)
 }
 
@@ -115,7 +117,7 @@ async function walkOf(
   const redact = redactorOfMatches(topics, redaction, throughId, now)
   // Dead letters have the type and the tags of their events, and may be in any topic.
   const source = {
-    search: searchOf(checkSelector('*'), redaction.query, false),
+    search: searchOf(wholeLog(), redaction.query, false),
     topics: task.topics,
   }
   const ids = redaction.period && (await idsOfPeriod(database, topics, redaction.period))

@@ -28,6 +28,8 @@ export interface RetentionRun {
   readonly isCheckDue: boolean
   /** True until a run has done this day's redaction of expired events. */
   readonly isExpiryDue: boolean
+  /** False if the log has no dead letters, or version 7 of the schema, which gives them a retention. */
+  readonly hasLetters: boolean
 }
 
 /** Timers are not exact. A run that is due a moment after a tick must not wait for the next one. */
@@ -102,6 +104,7 @@ export class RetentionClock {
           isExpiryDue:
             expiredAt === null ||
             (expiredAt !== undefined && !isSameDay(BigInt(expiredAt), time.now())),
+          hasLetters: reading.hasLetters === true,
           lastId: reading.lastId,
           dueBy: BigInt(now) + leadOfIds(stored),
         }

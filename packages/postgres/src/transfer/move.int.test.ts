@@ -3,6 +3,7 @@ import { EventLog } from '@goethe/core'
 import type { ConsumerOptions, EventLogApi, ReadTopics } from '@goethe/core/engine'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { anyMatch } from '../../../core/src/contract/consumer/open-workers.js'
 import { steadyLevel } from '../../../core/tests-support/unsteady-level.js'
 import { answersOf, move, sourceOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
@@ -262,7 +263,7 @@ describe.skipIf(!hasPostgres)('a move', () => {
     const options = { from: 'end', ...heir } as const
     let onWarning!: () => void
     const waits = new Promise<void>((resolve) => (onWarning = resolve))
-    const waiting = log.consumer(['a', 'b'], 'heir', { onWarning, ...options })
+    const waiting = log.consumer(['a', 'b'], 'heir', { onWarning, ...anyMatch, ...options })
     const running = waiting.run(() => undefined)
     await waits
     await waiting.close()

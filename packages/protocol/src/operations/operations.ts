@@ -124,18 +124,27 @@ const table = {
   topics: operation('topics', methods.listTopics, {
     kind: 'read',
     request(options = {}) {
-      const { prefix, after = '', limit, trimmedAfter, deletedAfter } = checkTopics(options)
+      const {
+        prefix,
+        after = '',
+        limit,
+        trimmedAfter,
+        deletedAfter,
+        deadLetters,
+      } = checkTopics(options)
       return create(messages.ListTopicsRequestSchema, {
         prefix,
         after,
         limit,
         ...(trimmedAfter !== undefined && { trimmedAfter }),
         ...(deletedAfter !== undefined && { deletedAfter }),
+        ...(deadLetters && { deadLetters }),
       })
     },
-    async serve(log, { prefix, after, limit, trimmedAfter, deletedAfter }) {
+    async serve(log, { prefix, after, limit, trimmedAfter, deletedAfter, deadLetters }) {
       const topics = await log.topics({
         prefix,
+        ...(deadLetters && { deadLetters }),
         trimmedAfter,
         deletedAfter,
         limit: limit || listPageDefault,

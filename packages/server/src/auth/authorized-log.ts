@@ -75,7 +75,7 @@ import type {
   ServedCursorOptions,
   ServedLog,
 } from '../store/served-log.js'
-import { allows, allowsAll, allowsSomewhere, patternsOf } from '../grants.js'
+import { allows, allowsAll, allowsSomewhere, patternsOf, patternsWithLetters } from '../grants.js'
 import { cursorsWithin, topicsWithin } from './visible-lists.js'
 import {
   seesWork,
@@ -204,7 +204,7 @@ class AuthorizedLog implements ServedLog {
   }
 
   async topics(options?: TopicsOptions): Promise<string[]> {
-    return topicsWithin(this.#log, patternsOf(this.#grants, seesTopics), options)
+    return topicsWithin(this.#log, patternsWithLetters(this.#grants, seesTopics), options)
   }
 
   async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {
@@ -269,7 +269,9 @@ class AuthorizedLog implements ServedLog {
   }
 
   #administered(): TopicSelector[] {
-    return patternsOf(this.#grants, ['admin']).map((one) => ('topic' in one ? one.topic : one))
+    return patternsWithLetters(this.#grants, ['admin']).map((one) =>
+      'topic' in one ? one.topic : one,
+    )
   }
 
   async describeConsumer(

@@ -42,6 +42,35 @@ onEachStore(({ isPostgres, startTestServer }) => {
     expect(await log.describe('mails/dead-letters')).toMatchObject({ count: 1 })
   })
 
+  test('default dead letters have the permissions of their topic', async () => {
+    await using server = await startTestServer()
+    const { log } = server.server
+    const letters = 'users/dead-letters'
+    await log.append('users', 'bad')
+    await log.append('users/z', 'own')
+    for await (const { nack } of log.consumer('users', 'mailer')) {
+      await nack({ permanent: true })
+      break
+    }
+    const as = (...patterns: string[]) =>
+      authorized(log, {
+        name: 'one',
+        grants: patterns.map((topics) => ({ topics, rights: ['read', 'admin'] })),
+      })
+    const below = as('users/*')
+    for (const topics of [letters, { prefix: letters }])
+      expect(() => below.read(topics)).toThrow('read')
+    expect(await below.read({ prefix: 'users/' }, { deadLetters: true }).toArray()).toHaveLength(1)
+    expect(await below.topics({ deadLetters: true })).toEqual(['users/z'])
+    expect(await below.topics({ prefix: letters })).toEqual([])
+    expect(await as('users').topics()).toEqual(['users'])
+    expect(await as('users', 'users/*').topics({ deadLetters: true, limit: 2 })).toEqual([
+      'users',
+      letters,
+    ])
+    expect(await as('users').replayDeadLetters(letters)).toMatchObject({ count: 1 })
+  })
+
   test('a caller can narrow a replay to some topics, but not widen it', async () => {
     await using server = await startTestServer()
     const { log } = server.server

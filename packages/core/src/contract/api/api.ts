@@ -218,14 +218,14 @@ export interface EventLogApi extends RetryApi {
    */
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi
   /**
-   * Redelivers the events of a dead-letter topic, each only to the consumer that failed on it. Their attempts
+   * Redelivers the dead letters of a topic, or in a dead-letter topic, each only to the consumer that failed on it. Their attempts
    * start again from 1. Each dead letter is replayed once, however often you call this. If the event fails again,
    * or no worker's query matches it, it becomes a new dead letter. See also `ReplayResult.refused`. Rejects with
    * GOETHE_LIMIT if a consumer has too many unhandled replays, and as `trim` does.
    */
   replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult>
   /**
-   * Retries or discards the dead letter with this id. It stays in its topic, but no longer counts as failed, and
+   * Retries or discards the dead letter with this id. `topic` is as in `replayDeadLetters`. It no longer counts as failed, and
    * replays skip it. Resolves with false if it was settled before, or if there is no such dead letter. Rejects
    * with GOETHE_CONFLICT if no worker could receive the retry, and as `replayDeadLetters` does.
    */
@@ -253,7 +253,7 @@ export interface EventLogApi extends RetryApi {
    */
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean>
   /**
-   * Lists topic names in byte order: all of them, or one page with `limit`. The list has each `TOPIC/dead-letters` too.
+   * Lists topic names in byte order: all of them, or one page with `limit`. A `TOPIC/dead-letters` needs `deadLetters: true`.
    *
    * @example
    * for (const topic of await log.topics({ prefix: 'order' })) console.log(topic)
@@ -314,8 +314,8 @@ export interface EventLogApi extends RetryApi {
   /**
    * Removes a topic's events before an id, a sequence, or its first event that is not older than a time. It leaves events that the hold of a consumer, a
    * projection or a cursor keeps, and unhandled replays of dead letters. A trim that ends among damaged events stops
-   * before them, as `throughSequence` shows. Readers continue with the remaining events. A trim by time also removes the
-   * topic's older dead letters from `TOPIC/dead-letters`, unless you have set or lifted its retention. The result leaves them out.
+   * before them, as `throughSequence` shows. Readers continue with the remaining events. Finished dead letters go with their
+   * events, and a trim by time also removes the open ones whose hold has ended. The result leaves them out.
    *
    * @example
    * // Permanently remove the events that are older than 30 days.
@@ -365,7 +365,7 @@ export interface EventLogApi extends RetryApi {
    * Deletes a topic with its events, scheduled events, cursors, producers and settings. Cursors over several
    * topics stay. The next append creates a new topic that starts with sequence 1.
    *
-   * The log redacts the dead letters of the events, and erases the old bytes as after `redact`.
+   * The log deletes `TOPIC/dead-letters` too, redacts the dead letters in other topics, and erases the old bytes as after `redact`.
    *
    * @example
    * const { lastId } = await log.append('scratch', 'a test')

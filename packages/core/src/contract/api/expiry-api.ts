@@ -5,9 +5,9 @@ import type { LogEvent } from './log-event.js'
 import type { ReadOptions, ReadTopics } from './read-api.js'
 import type { DeleteTopicOptions } from './topic-api.js'
 
-/** What `expireTopics` needs from a log. A wrapper must pass on the conditions of `deleteTopic`, and `history` for the log's time. */
+/** What `expireTopics` needs from a log. A wrapper must pass on the conditions of `deleteTopic`, `history` for the log's time, and `cursors` for the holds of dead letters. */
 export type ExpiryLog = Pick<BasicLogApi, 'topics' | 'describe' | 'trim'> &
-  Partial<Pick<BasicLogApi, 'history'>> & {
+  Partial<Pick<BasicLogApi, 'history' | 'cursors'>> & {
     deleteTopic(topic: string, options: DeleteTopicOptions): Promise<void>
     read(
       topics: ReadTopics,
@@ -21,8 +21,8 @@ export interface ExpireOptions {
   ageMs: number
   /**
    * Also deletes each topic whose last event is that old, unless it has a cursor with `hold: true`, a held event or a scheduled event. A deleted
-   * topic loses its cursors and its retention, and begins again at sequence 1. The log redacts its dead letters, even
-   * young ones. Default: false.
+   * topic loses its cursors and its retention, and begins again at sequence 1. Its dead letters go too, so one that
+   * is held or retried keeps the topic. Default: false.
    */
   deleteEmpty?: boolean | undefined
   /** Ends the run with GOETHE_ABORTED, once its calls in flight have ended. */

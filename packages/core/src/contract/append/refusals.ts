@@ -1,4 +1,5 @@
 /** The errors with which every log refuses an append whose arguments are valid. */
+import { isLetterTopic, reservedNameText } from '../arguments/letter-names.js'
 import type { Expectation } from '../api/append-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { GoetheError } from '../errors.js'
@@ -32,6 +33,10 @@ export function unmetExpectation(
   lastId: bigint,
   lastSequence: number,
 ): GoetheError {
+  if (expect === 'exists' && lastSequence === 0 && isLetterTopic(topic))
+    return new GoetheError('GOETHE_TOPIC_NOT_FOUND', reservedNameText(topic), {
+      details: { topic },
+    })
   const actual =
     lastSequence === 0 ? 'it is empty' : `its last event is ${lastId} (sequence ${lastSequence})`
   return new GoetheError(

@@ -12,13 +12,7 @@ import type { ReadTopics, TopicSelector } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { listNameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
-import {
-  type CheckedTopics,
-  checkReadTopics,
-  isTopicList,
-  readsTopic,
-  selects,
-} from './position.js'
+import { type CheckedTopics, checkReadTopics, isTopicList, readsTopic, covers } from './position.js'
 
 export interface CursorTopics {
   readonly name: string
@@ -87,5 +81,5 @@ export function areAmong(selector: CheckedTopics, allowed: readonly TopicSelecto
     )
   }
   const topics = selector.type === 'list' ? selector.topics : [selector.topic]
-  return topics.every((topic) => allowed.some((one) => selects(one, topic)))
+  return topics.every((topic) => allowed.some((one) => covers(one, topic)))
 }

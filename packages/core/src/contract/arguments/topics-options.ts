@@ -1,6 +1,6 @@
 import type { TopicsOptions } from '../api/topic-api.js'
 import { ArgumentError } from '../errors.js'
-import { checkOptions, checkPageLimit } from './arguments.js'
+import { checkBoolean, checkOptions, checkPageLimit } from './arguments.js'
 import { describeValue, nameBytes } from './names.js'
 
 /** Throws ArgumentError for invalid options of `topics`. */
@@ -10,8 +10,9 @@ export function checkTopics(options: TopicsOptions): {
   limit: number
   trimmedAfter?: bigint | undefined
   deletedAfter?: bigint | undefined
+  deadLetters?: true | undefined
 } {
-  checkOptions(options, ['prefix', 'after', 'limit', 'trimmedAfter', 'deletedAfter'])
+  checkOptions(options, ['prefix', 'after', 'limit', 'trimmedAfter', 'deletedAfter', 'deadLetters'])
   const { prefix = '', after, trimmedAfter, deletedAfter } = options
   if (prefix !== '') nameBytes('topic', prefix)
   if (after !== undefined) nameBytes('topic', after)
@@ -22,5 +23,7 @@ export function checkTopics(options: TopicsOptions): {
   if (trimmedAfter !== undefined && deletedAfter !== undefined) {
     throw new ArgumentError("Set either 'trimmedAfter' or 'deletedAfter', not both")
   }
-  return { prefix, after, trimmedAfter, deletedAfter, limit: checkPageLimit(options.limit) }
+  const deadLetters = checkBoolean('deadLetters', options.deadLetters) || undefined
+  const limit = checkPageLimit(options.limit)
+  return { prefix, after, trimmedAfter, deletedAfter, deadLetters, limit }
 }

@@ -1,22 +1,22 @@
 /**
- * The topic that gets the dead letters of a consumer without the option `deadLetter`, and how long it keeps them.
- *
- * It follows the retention of its source while both have the same limits. Where that comparison would mislead, its
- * `count` has a mark: a limit that no topic reaches, so earlier releases and exports keep it without knowing it.
+ * The topic that gets the dead letters of a consumer without the option `deadLetter`. It is a part of its source, unless
+ * it has a retention of its own. A lifted one is stored as a `count` that no topic reaches.
  */
+import type { BasicLogApi } from '../api/api.js'
 import type { Retention } from '../api/topic-api.js'
 import { contentHash } from '../format/content-hash.js'
-import { lettersEnd } from '../format/dead-letter-origin.js'
+import { isLetterTopic, lettersEnd } from '../arguments/letter-names.js'
+import { nameBytes } from '../arguments/names.js'
+import { originOf } from '../format/dead-letter-origin.js'
 import { isOwnTopic } from '../format/own-records.js'
-import { isSameRetention } from '../format/topic-record.js'
 import { nameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
 
 /** Somebody has lifted the retention, so the topic follows no source. */
 const liftedMark = Number.MAX_SAFE_INTEGER
 
-/** The other limits come from a source that was deleted, so the topic follows the next source with that name. */
-const orphanMark = liftedMark - 1
+/** Release 0.14 has added this `count` to the limits that the letters of a deleted topic had from it. */
+export const orphanMark: number = liftedMark - 1
 
 /** `TOPIC/dead-letters`. If that is too long, a hash stands for the end of the topic's name. */
 export function letterTopicOf(topic: string): string {
@@ -29,32 +29,27 @@ export function letterTopicOf(topic: string): string {
   return start.join('') + end
 }
 
-/** What `TOPIC/dead-letters` takes over from the retention of its topic. A `count` is meant for finished events. */
-export function letterRetention(source: Retention | null | undefined): Retention | null {
-  const { ageMs, bytes } = source ?? {}
-  if (ageMs === undefined && bytes === undefined) return null
-  return { ...(ageMs !== undefined && { ageMs }), ...(bytes !== undefined && { bytes }) }
+/** The topic that a call on dead letters means. `TOPIC` stands for `TOPIC/dead-letters`, unless it has dead letters itself. */
+export async function meantLetterTopic(
+  log: Pick<BasicLogApi, 'topics' | 'read'>,
+  topic: string,
+): Promise<string> {
+  nameBytes('topic', topic)
+  if (isLetterTopic(topic)) return topic
+  const letters = letterTopicOf(topic)
+  if ((await log.topics({ prefix: letters, limit: 1 }))[0] !== letters) return topic
+  const [last] = await log.read(topic, { reverse: true, limit: 1 }).toArray()
+  return last !== undefined && originOf(last) !== undefined ? topic : letters
 }
 
 /** What a log stores for `setRetention`. */
 export function retentionToStore(topic: string, retention: Retention | null): Retention | null {
-  return retention ?? (topic.endsWith(lettersEnd) ? { count: liftedMark } : null)
-}
-
-/** What a following `TOPIC/dead-letters` keeps when its topic is deleted. */
-export function orphanedRetention(letters: Retention): Retention {
-  return { ...letters, count: orphanMark }
+  return retention ?? (isLetterTopic(topic) ? { count: liftedMark } : null)
 }
 
 /** A retention as people should see it. */
 export function withoutMark(retention: Retention | null): Retention | null {
-  return (retention?.count ?? 0) >= orphanMark ? letterRetention(retention) : retention
-}
-
-/** False if somebody has set or lifted the retention of a `TOPIC/dead-letters`, so that the limits of its topic no longer apply. */
-export function followsSource(
-  letters: Retention | null | undefined,
-  source: Retention | null | undefined,
-): boolean {
-  return letters?.count === orphanMark || isSameRetention(letters ?? null, letterRetention(source))
+  const { count = 0, ...limits } = retention ?? {}
+  if (count < orphanMark) return retention
+  return Object.keys(limits).length > 0 ? limits : null
 }

@@ -1,13 +1,19 @@
 /**
- * The workers that take events on one log object or client. The log takes different queries under one name for a rolling
- * update, and skips the events of a worker that is not there yet. Within one program, that is a mistake.
+ * The workers that take events on one log object or client. The log takes different queries or topics under one name for a
+ * rolling update: it skips the events of a worker that is not there yet, or lets the second worker wait for the first one.
+ * Within one program, that is a mistake.
  */
 import type { AbortSignalLike } from '../api/abort-signal.js'
-import { describeTopics } from '../arguments/cursor-topics.js'
+import {
+  checkCursorTopics,
+  describeTopics,
+  isOverSeveral,
+  shareTopic,
+} from '../arguments/cursor-topics.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import { ArgumentError } from '../errors.js'
 
-/** A worker with this among its options may have any `match`. It is for those that stand for different programs. */
+/** A worker with this among its options may have any `match` and any topics. It is for those that stand for different programs. */
 export const anyMatch: object = { [Symbol.for('goethe.anyMatch')]: true }
 
 export function hasAnyMatch(options: object): boolean {
@@ -20,16 +26,28 @@ interface OpenWorker {
 }
 
 export class OpenWorkers {
-  readonly #byName = new Map<string, Set<OpenWorker>>()
+  /** By the name of their consumer, and then by that of their topics. */
+  readonly #byName = new Map<string, Map<string, Set<OpenWorker>>>()
 
-  /** Returns the function that ends the entry. Throws ArgumentError if an open worker of the consumer has another query. */
+  /**
+   * Returns the function that ends the entry. Throws ArgumentError if an open worker of the consumer has another query, or
+   * other topics that overlap with those of a worker that `mayInherit`.
+   */
   add(
     { topic, consumer }: { topic: string; consumer: string },
     match: CheckedQuery | undefined,
     signal: AbortSignalLike | undefined,
+    mayInherit: boolean,
   ): () => void {
-    const name = `${topic}:${consumer}`
-    const workers = this.#byName.get(name) ?? new Set()
+    const byTopics = this.#byName.get(consumer) ?? new Map<string, Set<OpenWorker>>()
+    const rival = mayInherit ? overlapping(byTopics, topic) : undefined
+    if (rival !== undefined) {
+      throw new ArgumentError(
+        `Consumer '${consumer}' of ${describeTopics(topic)} would wait for the open worker with that name of ${describeTopics(rival)}, ` +
+          "because they share a topic. Give them different names, close the first one, or pass 'inheritProgress: false' to both",
+      )
+    }
+    const workers = byTopics.get(topic) ?? new Set()
     const own = { query: textOf(match), signal }
     for (const other of workers) {
       if (other.signal?.aborted) workers.delete(other)
@@ -41,11 +59,23 @@ export class OpenWorkers {
         )
       }
     }
-    this.#byName.set(name, workers.add(own))
+    this.#byName.set(consumer, byTopics.set(topic, workers.add(own)))
     return () => {
-      if (workers.delete(own) && workers.size === 0) this.#byName.delete(name)
+      if (!workers.delete(own) || workers.size > 0) return
+      byTopics.delete(topic)
+      if (byTopics.size === 0) this.#byName.delete(consumer)
     }
   }
+}
+
+/** Other topics of open workers that share a topic with these. */
+function overlapping(byTopics: Map<string, Set<OpenWorker>>, topics: string): string | undefined {
+  for (const [other, workers] of byTopics) {
+    if (other === topics || !(isOverSeveral(other) || isOverSeveral(topics))) continue
+    if (!shareTopic(checkCursorTopics(other).selector, checkCursorTopics(topics).selector)) continue
+    if ([...workers].some(({ signal }) => signal?.aborted !== true)) return other
+  }
+  return undefined
 }
 
 /** The same for queries that differ only in their order, or in how they group their types. */

@@ -4,6 +4,8 @@ import type { TopicSelector } from '../api/read-api.js'
 import {
   type CheckedTopics,
   checkSelector,
+  wholeLog,
+  withLetters,
   readsTopic,
   topicsArgument,
 } from '../arguments/position.js'
@@ -32,7 +34,7 @@ interface Erasure {
 }
 
 export class KeptStates {
-  lastErasure: Erasure = { topics: checkSelector('*') }
+  lastErasure: Erasure = { topics: wholeLog() }
   readonly samples: CacheSamples = new CacheSamples()
   /** In the order of their last use. */
   readonly #states = new Map<string, Kept>()
@@ -126,7 +128,7 @@ export class KeptStates {
   noteErasure(selector: TopicSelector): void {
     let topics: CheckedTopics
     try {
-      topics = checkSelector(selector)
+      topics = withLetters(checkSelector(selector))
     } catch {
       // The call has erased nothing, and has its own error.
       return

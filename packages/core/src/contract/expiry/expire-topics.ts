@@ -1,3 +1,4 @@
+import { boundedHoldMs } from '../limits.js'
 import { engineFactsOf } from '../api/engine-facts.js'
 import type { ExpireOptions, ExpireResult, ExpiryLog } from '../api/expiry-api.js'
 import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
@@ -48,7 +49,8 @@ export async function expireTopics(
   // No event is older than 1970.
   if (beforeMs <= 0) return { events: 0, topics: 0, held: 0 }
   const before = nanoseconds(new Date(beforeMs))
-  return new ExpiryRun(log, { prefix, before, deleteEmpty, signal }).run()
+  const holdBound = now - BigInt(boundedHoldMs) * 1_000_000n
+  return new ExpiryRun(log, { prefix, before, holdBound, deleteEmpty, signal }).run()
 }
 
 function checkPrefix(prefix: unknown): void {

@@ -3,6 +3,7 @@
  * read is slow in a backlog that a hold keeps, and among large events. So after each page with few new topics, the
  * run also visits some topics by name. Either search finds all of them, and the run ends with the faster one.
  */
+import { isLetterTopic, sourceOf } from '../arguments/letter-names.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { ExpireResult, ExpiryLog } from '../api/expiry-api.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
@@ -16,6 +17,8 @@ interface ExpirySettings {
   readonly prefix: string
   /** An id, because events expire by the time of their receipt. */
   readonly before: bigint
+  /** Bounded holds keep only the dead letters after this id. */
+  readonly holdBound: bigint
   readonly deleteEmpty: boolean
   readonly signal: AbortSignalLike | undefined
 }
@@ -35,7 +38,7 @@ export class ExpiryRun {
 
   async run(): Promise<ExpireResult> {
     const { prefix, deleteEmpty } = this.#settings
-    const byName = topicPages(this.#log, { prefix }, topicsInFlightMax)
+    const byName = topicPages(this.#log, { prefix, deadLetters: true }, topicsInFlightMax)
     const isComplete = await this.#visitOldEvents(byName)
     if (!isComplete) for await (const topics of byName) await this.#visit(topics)
     if (deleteEmpty) {
@@ -90,7 +93,8 @@ export class ExpiryRun {
   }
 
   async #expire(topic: string): Promise<void> {
-    const { before, deleteEmpty } = this.#settings
+    const { deleteEmpty } = this.#settings
+    const before = isLetterTopic(topic) ? await this.#endOfLetters(topic) : this.#settings.before
     const { first, last } = await this.#log.describe(topic)
     // The trim comes first, because only a trim tells consumers of the unfinished events that they lose.
     if (first !== undefined && first.id < before) {
@@ -103,6 +107,15 @@ export class ExpiryRun {
     }
     if (deleteEmpty && last.id < before && (await this.#delete(topic, last.id)))
       this.#result.topics++
+  }
+
+  /** A trim of a dead-letter topic discards its letters, so it must end before those that their consumers hold. */
+  async #endOfLetters(topic: string): Promise<bigint> {
+    const { before, holdBound } = this.#settings
+    const cursors = (await this.#log.cursors?.({ topic: sourceOf(topic) })) ?? []
+    const failing = cursors.filter(({ failed = 0 }) => failed > 0)
+    if (failing.some(({ hold }) => hold)) return 0n
+    return failing.some(({ boundedHold }) => boundedHold) && holdBound < before ? holdBound : before
   }
 
   /** Resolves with false if the topic has a new event, a hold or a scheduled event. */

@@ -36,7 +36,7 @@ export async function* topicsOfOldEvents(
 /** Lists topics by name, `size` at a time. */
 export async function* topicPages(
   log: ExpiryLog,
-  filter: Pick<TopicsOptions, 'prefix' | 'trimmedAfter'>,
+  filter: Pick<TopicsOptions, 'prefix' | 'trimmedAfter' | 'deadLetters'>,
   size: number,
 ): AsyncGenerator<string[], undefined> {
   for (let after: string | undefined; ;) {

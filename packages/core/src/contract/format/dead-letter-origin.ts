@@ -9,9 +9,6 @@ import { isOwnTopic } from './own-records.js'
 import { withTime } from './timed-attributes.js'
 import { earliestTimeMs } from '../limits.js'
 
-/** The end of the name of each default dead-letter topic. */
-export const lettersEnd = '/dead-letters'
-
 /** Where a dead letter comes from; undefined for any other event. */
 export function originOf({
   attributes,
@@ -58,7 +55,7 @@ export function withOriginOf(event: Pick<LogEvent, 'attributes'>, metadataJson: 
 
 function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
   const { topic, id, sequence, consumer, attempts, consumerTopics } = origin
-  const time = msOf(origin) === undefined ? undefined : origin.time
+  const time = originMsOf(origin) === undefined ? undefined : origin.time
   const before = isOrigin(origin.before) ? bare(origin.before) : undefined
   return { topic, id, sequence, time, consumer, attempts, consumerTopics, before }
 }
@@ -66,7 +63,7 @@ function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
 /**
  * Whether an event is a dead letter of another event in the same topics. Queries and consumers of
  * several topics leave it out; otherwise they would find one event twice. The same goes for a server's
- * records about other topics, unless the selector asks for these, and for an `isUnaskedLetter`.
+ * records about other topics, unless the selector asks for these.
  */
 export function isCopyWithin(
   selector: CheckedTopics,
@@ -74,30 +71,10 @@ export function isCopyWithin(
 ): boolean {
   if (selector.type === 'topic') return false
   if (isOwnTopic(event.topic)) return selector.type === 'prefix' && !isOwnTopic(selector.prefix)
-  if (isUnaskedLetter(selector, event)) return true
   // It may have come through other dead-letter topics.
   for (let origin: unknown = originOf(event); isOrigin(origin); origin = origin.before)
     if (selector.matches(origin.topic)) return true
   return false
-}
-
-/** Whether an event is a dead letter in a default dead-letter topic that a prefix covers without naming it. */
-export function isUnaskedLetter(
-  selector: CheckedTopics,
-  event: Pick<LogEvent, 'attributes'> & { readonly topic: string },
-): boolean {
-  return skipsLettersOf(selector, event.topic) && originOf(event) !== undefined
-}
-
-/** The part of `isUnaskedLetter` that needs only the topic. */
-export function skipsLettersOf(selector: CheckedTopics, topic: string): boolean {
-  if (selector.type !== 'prefix' || topic === selector.prefix) return false
-  return topic.endsWith(lettersEnd) && selector.matches(topic)
-}
-
-/** Whether a read, a seek or a histogram leaves out each `isUnaskedLetter`. '*' is the whole log, so it has them. */
-export function hidesLetters(selector: CheckedTopics): boolean {
-  return selector.type === 'prefix' && selector.prefix !== ''
 }
 
 /** The name of the topics of the consumer that gave an event up. */
@@ -125,12 +102,12 @@ export function originalOf(event: LogEvent): LogEvent | undefined {
   const hasAttributes = type !== undefined || tags.length > 0 || json !== undefined
   const attributes = hasAttributes ? new EventAttributes(type, tags, json) : undefined
   const id = BigInt(origin.id)
-  const timed = withTime(attributes, id, msOf(origin))
+  const timed = withTime(attributes, id, originMsOf(origin))
   return new LogEvent(id, origin.sequence, origin.topic, event.payload, timed)
 }
 
 /** The time of an event that was out of order. An import may have any value there. */
-function msOf({ time }: DeadLetterOrigin): number | undefined {
+export function originMsOf({ time }: DeadLetterOrigin): number | undefined {
   const ms =
     typeof time === 'string' && /^\d{4}-[\d-]{5}T[\d:.]{12}Z$/.test(time) && Date.parse(time)
   return ms !== false && ms >= earliestTimeMs ? ms : undefined

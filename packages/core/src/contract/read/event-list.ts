@@ -1,7 +1,7 @@
 import type { LogEvent } from '../api/log-event.js'
 import { type CheckedQuery, isMatch } from '../arguments/event-query.js'
 import type { CheckedTopics } from '../arguments/position.js'
-import { isCopyWithin, isUnaskedLetter } from '../format/dead-letter-origin.js'
+import { isCopyWithin } from '../format/dead-letter-origin.js'
 import type { EventRange } from './range-source.js'
 
 /** A range of events that are decoded already, such as a page of rows. */
@@ -37,10 +37,6 @@ export class EventList implements EventRange<EventList> {
 
   withoutCopies(topics: CheckedTopics): EventList {
     return this.#with(this.#events.filter((event) => !isCopyWithin(topics, event)))
-  }
-
-  withoutLetters(topics: CheckedTopics): EventList {
-    return this.#with(this.#events.filter((event) => !isUnaskedLetter(topics, event)))
   }
 
   first(count: number): EventList {

@@ -6,6 +6,8 @@ import type { CursorDescription, CursorsOptions } from '../api/cursor-api.js'
 import type { ScheduledOptions } from '../api/schedule-api.js'
 import type { TopicsOptions } from '../api/topic-api.js'
 import type { WaitingEvent } from '../api/waiting-event.js'
+import { prefixCovers, prefixSelects } from '../arguments/letter-names.js'
+import { checkTopics } from '../arguments/topics-options.js'
 import { listPageDefault, waitingPageBytesMax } from '../limits.js'
 
 /**
@@ -19,6 +21,22 @@ export function wholeTopicList(
   pageOf: (options?: TopicsOptions) => Promise<string[]>,
 ): Promise<string[]> {
   return wholeList(options, pageOf)
+}
+
+/** For an engine, whose `pageOf` has every name with the prefix. It fills a page with the selected ones. */
+export async function selectedTopicPage(
+  options: TopicsOptions = {},
+  pageOf: (page: Omit<ReturnType<typeof checkTopics>, 'deadLetters'>) => Promise<string[]>,
+): Promise<string[]> {
+  const { deadLetters, ...page } = checkTopics(options)
+  const isSelected = deadLetters ? prefixCovers : prefixSelects
+  const found: string[] = []
+  for (let { after } = page; ;) {
+    const names = await pageOf({ ...page, after })
+    found.push(...names.filter((name) => isSelected(page.prefix, name)))
+    if (names.length < page.limit || found.length >= page.limit) return found.slice(0, page.limit)
+    after = names.at(-1)
+  }
 }
 
 export function wholeCursorList(

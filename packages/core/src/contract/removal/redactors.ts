@@ -3,7 +3,7 @@ import type { LogEvent } from '../api/log-event.js'
 import type { TopicSelector } from '../api/read-api.js'
 import type { CheckedRedaction, RedactedPeriod } from '../arguments/erasure-options.js'
 import { matchesEvent } from '../arguments/event-match.js'
-import { selects } from '../arguments/position.js'
+import { covers } from '../arguments/position.js'
 import { dateOf } from '../clock.js'
 import { originalOf, originsOf } from '../format/dead-letter-origin.js'
 import { isOwnTopic } from '../format/own-records.js'
@@ -38,7 +38,7 @@ export function redactorOfLetters(topic: string, throughId: bigint, now: bigint)
 /** Whether an event is one of these topics up to an id, or a dead letter of such an event. */
 function stemsFrom(event: LogEvent, topics: TopicSelector, throughId: bigint): boolean {
   return [event, ...originsOf(event)].some(
-    ({ topic, id }) => selects(topics, topic) && BigInt(id) <= throughId,
+    ({ topic, id }) => covers(topics, topic) && BigInt(id) <= throughId,
   )
 }
 
@@ -46,7 +46,7 @@ function stemsFrom(event: LogEvent, topics: TopicSelector, throughId: bigint): b
 function timeIn(event: LogEvent, topics: TopicSelector): Date {
   let { time } = event
   for (let original = originalOf(event); original !== undefined; original = originalOf(original))
-    if (selects(topics, original.topic)) time = original.time
+    if (covers(topics, original.topic)) time = original.time
   return time
 }
 

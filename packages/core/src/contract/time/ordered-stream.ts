@@ -4,7 +4,7 @@
  */
 import type { LogEvent } from '../api/log-event.js'
 import { type CheckedQuery, queryOf } from '../arguments/event-query.js'
-import { type CheckedTopics, checkSelector } from '../arguments/position.js'
+import { type CheckedTopics, wholeLog } from '../arguments/position.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
 import { carriedMs, runOf, runTag } from '../format/time-tags.js'
 import { addEvents } from '../read/collect-events.js'
@@ -98,7 +98,7 @@ export class OrderedStream {
     const text = runTag(kind, firstId)
     const match = queryOf([{ types: undefined, tags: [{ text, bytes: bytesOfText(text) }] }])
     const rest = { low: id, high: endId, reverse: true, limit: 1 }
-    const read = readOfIds(kind === 'logRun' ? checkSelector('*') : topics, match, rest)
+    const read = readOfIds(kind === 'logRun' ? wholeLog() : topics, match, rest)
     try {
       return (await this.#byId.read(read).toArray())[0]?.id ?? id
     } catch (error) {

@@ -4,7 +4,6 @@ import type { LogEvent } from '../api/log-event.js'
 import { beyondAllIds } from '../arguments/position.js'
 import { abortedError } from '../errors.js'
 import type { AnyRange, RangeSource } from '../read/range-source.js'
-import { skipsLetters } from '../read/read-options.js'
 import { AgeFloors } from './age-floors.js'
 import { type RangeForm, rangesOfEvents } from './event-ranges.js'
 import type { ListedOptions } from './listed-stream.js'
@@ -49,7 +48,6 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
       direction,
       endId,
       disordered,
-      skipsLetters: skipsLetters(period.read),
       passed: source.passed,
       floors: period.read.expired ? undefined : await AgeFloors.of(source, topics, disordered),
     }

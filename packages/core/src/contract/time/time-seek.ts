@@ -1,7 +1,6 @@
 import type { LogEvent } from '../api/log-event.js'
 import type { EventQuery } from '../api/read-api.js'
 import { checkQuery } from '../arguments/event-query.js'
-import { hidesLetters } from '../format/dead-letter-origin.js'
 import type { CheckedSeek } from '../read/seek-options.js'
 import { AgeFloors } from './age-floors.js'
 import type { ListedOptions } from './listed-stream.js'
@@ -47,7 +46,6 @@ export async function seekByTime(
       direction: new Direction(reverse),
       endId,
       passed: source.passed,
-      skipsLetters: hidesLetters(selection.topics),
       floors,
       ...selection,
     }

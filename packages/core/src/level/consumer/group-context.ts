@@ -8,8 +8,6 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
   readonly limits: SharedLimits
   /** Like `EventLog.confirm`, and also waits for the scheduled events that are due. */
   confirm(): Promise<void>
-  /** See `writeDefaultLetter`. */
-  writeDefaultLetter(source: string, write: (topic: string) => Promise<void>): Promise<string>
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
   onFull(inFlight: number, retries: number): void
   onNarrowed(after: bigint): void

@@ -101,10 +101,13 @@ async function hasMoreTopics(store: Store, selector: Several, countMax: number):
   return false
 }
 
-async function* allTopics(store: Store, { prefix }: Several): AsyncGenerator<string> {
+async function* allTopics(store: Store, { prefix, matches }: Several): AsyncGenerator<string> {
   const { topics } = store.keyspaces
   const range = prefix === '' ? topics.range() : topics.rangeOf(prefix)
-  for await (const [key] of store.scan(range, { keysOnly: true })) yield topics.text(key)
+  for await (const [key] of store.scan(range, { keysOnly: true })) {
+    const topic = topics.text(key)
+    if (matches(topic)) yield topic
+  }
 }
 
 async function sequenceAfter(

@@ -4,7 +4,7 @@
  */
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { type Point, pointOfText } from '../../contract/arguments/history-point.js'
-import { type CheckedTopics, checkReadTopics } from '../../contract/arguments/position.js'
+import { type CheckedTopics, wholeLog } from '../../contract/arguments/position.js'
 import { dateOf } from '../../contract/clock.js'
 import { GoetheError } from '../../contract/errors.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
@@ -109,7 +109,7 @@ export class TakeoverGuard {
   async #knows(id: bigint): Promise<boolean> {
     if (id <= 0n || id > this.#context.lastId()) return false
     return (
-      (await this.#context.nextId(checkReadTopics('*'), id)) === id ||
+      (await this.#context.nextId(wholeLog(), id)) === id ||
       id <= this.#forgottenId ||
       this.#removed.some(({ firstId, lastId }) => firstId <= id && id <= lastId)
     )

@@ -84,6 +84,7 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
       after?: string
       trimmedAfter?: string
       deletedAfter?: string
+      deadLetters?: boolean
       limit?: number
     }
   }>(

@@ -1,6 +1,7 @@
 /** Finds the cursor to which a dead letter belongs today. The consumer may have changed its topics since. */
 import type { LetterReference } from '../../cursor/letter-notes.js'
-import type { SameNameCursor, SameNameCursors } from '../../cursor/same-name-cursors.js'
+import { hasInherited } from '../../cursor/ceded-topics.js'
+import type { SameNameCursors } from '../../cursor/same-name-cursors.js'
 import { topicsOf } from '../../../contract/format/dead-letter-origin.js'
 
 /**
@@ -24,11 +25,4 @@ export async function ownerOf(
   if (candidates.some(({ topics }) => topics.name === name)) return name
   candidates.sort((one, other) => Number(other.record.updatedAt - one.record.updatedAt))
   return candidates[0]?.topics.name
-}
-
-/** Whether the heir has inherited from the source, and nobody has used the source since. */
-export function hasInherited({ record }: SameNameCursor, source: SameNameCursor): boolean {
-  return (record.inherited?.sources ?? []).some(
-    ({ topics, session }) => topics === source.topics.name && session === source.record.session,
-  )
 }

@@ -36,7 +36,7 @@ import {
 import { queriesWithBegunJobs, unwantedBegunJobs } from './begun-jobs.js'
 import type { InheritanceTurns } from './inheritance-turns.js'
 import { InterruptedEvents } from '../queries/interrupted-events.js'
-import { hasInherited } from '../dead-letters/letter-owners.js'
+import { hasInherited } from '../../cursor/ceded-topics.js'
 import { strongestHold } from '../../../contract/cursor/hold-option.js'
 import { giveBackAgain } from '../dead-letters/replay-dead-letters.js'
 

@@ -10,7 +10,9 @@ import { type CheckedRedaction, checkRedact } from '../../../contract/arguments/
 import {
   type CheckedSelector,
   checkSelector,
-  selects,
+  covers,
+  wholeLog,
+  withLetters,
 } from '../../../contract/arguments/position.js'
 import { isGoetheError } from '../../../contract/errors.js'
 import type { Redactor } from '../../../contract/format/redaction-mark.js'
@@ -58,7 +60,7 @@ export async function redactEvents(
     redactorOfMatches(topics, checked, throughId, context.now()),
     erasedTags,
   )
-  const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
+  const everywhere = (afterId: bigint): Reader => context.read(wholeLog(), query, afterId)
   if (dryRun) {
     for await (const events of eventsToRedact(context, topics, checked))
       count += events.filter(redact).length
@@ -78,9 +80,9 @@ export async function redactEvents(
   count += await redactCopies(context, redact, throughId, (afterId) =>
     redactFound(context, everywhere(afterId), redact),
   ).catch(noteDamage)
-  await context.eraseMessages(checkSelector(topics))
+  await context.eraseMessages(withLetters(checkSelector(topics)))
   await context.eraseStarts(erasedTags).catch(noteDamage)
-  await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
+  await eraseTrimmedRemains(context, (topic) => covers(topics, topic))
   if (context.format.has('schedules')) await eraseFormerWaiting(context, topics)
   if (damage !== undefined) throw damage
   return { count }

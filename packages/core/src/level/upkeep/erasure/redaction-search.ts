@@ -3,7 +3,11 @@ import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { TopicSelector } from '../../../contract/api/read-api.js'
 import type { CheckedRedaction } from '../../../contract/arguments/erasure-options.js'
 import type { CheckedQuery } from '../../../contract/arguments/event-query.js'
-import { type CheckedSelector, checkSelector } from '../../../contract/arguments/position.js'
+import {
+  type CheckedSelector,
+  checkSelector,
+  wholeLog,
+} from '../../../contract/arguments/position.js'
 import { isGoetheError } from '../../../contract/errors.js'
 import { type OrderedReadOptions, logOrderKey } from '../../../contract/read/exact-period.js'
 import type { Reader } from '../../../contract/read/reader.js'
@@ -24,7 +28,7 @@ export async function* eventsToRedact(
 ): AsyncGenerator<readonly LogEvent[]> {
   // Dead letters have the type and the tags of their events, and may be in any topic.
   if (query !== undefined || !(await hasLetterNotes(context.store)))
-    return yield* context.read(checkSelector('*'), query, 0n).batches()
+    return yield* context.read(wholeLog(), query, 0n).batches()
   const letterTopics = await deadLetterTopics(context.store, context.scans)
   const isOther = ({ topic }: LogEvent): boolean => !letterTopics.has(topic)
   let damage: Error | undefined

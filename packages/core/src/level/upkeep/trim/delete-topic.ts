@@ -17,6 +17,7 @@ import { existingTopic } from '../../read/topic-catalog.js'
 import { eraseFormerWaiting, hasWaiting, removeWaitingOf } from '../erasure/waiting-events.js'
 import { firstReplayHold, holderOf } from '../trim-holds.js'
 import type { EventCopies } from './event-copies.js'
+import { letterHolderOf } from './letter-expiry.js'
 import { TopicRemains } from './topic-remains.js'
 import type { RemovalContext } from './trim-queue.js'
 
@@ -80,7 +81,9 @@ async function assertExists(context: RemovalContext, topic: string): Promise<voi
 }
 
 async function assertUnused(context: RemovalContext, topic: string): Promise<void> {
-  const consumer = await holderOf(context, topic, context.holdBoundId())
+  const consumer =
+    (await holderOf(context, topic, context.holdBoundId())) ??
+    (await letterHolderOf(context, topic))
   if (consumer !== undefined) throw isHeldTopic(topic, consumer)
   if (await hasWaiting(context, topic)) throw hasScheduledEvents(topic)
 }

@@ -1,4 +1,5 @@
 /** Counts the dead letters that retention removes before anybody has retried or discarded them. */
+import type { LogEvent } from '../../../contract/api/log-event.js'
 import { replayConsumer } from '../../../contract/arguments/dead-letter-options.js'
 import { isGoetheError } from '../../../contract/errors.js'
 import { newCursorRecord } from '../../../contract/format/cursor-record.js'
@@ -26,12 +27,10 @@ export async function lostLetters(
   const losses = new Map<string, LostLetters>()
   const sameNameCursors = new SameNameCursors(context)
   try {
-    const notes = (await context.cursors.read(topic, replayConsumer)) ?? newCursorRecord
-    const settled = new SequenceRanges(notes.acknowledged)
+    const isOpen = await openLetterTest(context, topic)
     for await (const event of context.readUpToDamage(topic, undefined, afterId)) {
-      const { id, sequence, attributes } = event
-      if (id > endId) break
-      if (sequence <= notes.sequence || settled.has(sequence) || isRedacted(attributes)) continue
+      if (event.id > endId) break
+      if (!isOpen(event)) continue
       const origin = originOf(event)
       const topics = origin && (await ownerOf(sameNameCursors, origin))
       if (origin === undefined || topics === undefined) continue
@@ -45,4 +44,15 @@ export async function lostLetters(
     if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
   }
   return [...losses.values()]
+}
+
+/** Tells whether a dead letter of the topic is neither retried, discarded nor redacted. */
+export async function openLetterTest(
+  { cursors }: TrimContext,
+  topic: string,
+): Promise<(letter: LogEvent) => boolean> {
+  const notes = (await cursors.read(topic, replayConsumer)) ?? newCursorRecord
+  const settled = new SequenceRanges(notes.acknowledged)
+  return ({ sequence, attributes }) =>
+    sequence > notes.sequence && !settled.has(sequence) && !isRedacted(attributes)
 }

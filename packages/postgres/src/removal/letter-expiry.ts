@@ -1,0 +1,56 @@
+/** Removes default dead letters after a run of retention, and after the deletion of their topic; see letter-expiry.sql. */
+import { boundedHoldMs, higher, letterTopicOf, unlessInUse } from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { textOfId } from '../database/ids.js'
+import type { AnswerOf } from '../operations/index.js'
+import type { Erasures } from './erasures.js'
+import type { RetentionRun } from './retention-clock.js'
+import type { SharedTrims } from './shared-trims.js'
+import { trimTopic } from './trim.js'
+
+/** One statement looks at so many topics. */
+const limit = 500
+
+export async function expireDueLetters(
+  context: LogContext,
+  trims: SharedTrims,
+  { time, dueBy }: RetentionRun,
+): Promise<void> {
+  const { database, lifecycle } = context
+  const holdBoundId = time.idOfAge(boundedHoldMs)
+  const request = { dueBy: textOfId(dueBy), holdBoundId: String(holdBoundId), limit }
+  for (let after: string | null = ''; after !== null && !lifecycle.isClosed;) {
+    const page: AnswerOf<'due_letters'> = await database.ask('due_letters', { after, ...request })
+    for (const { topic, source, limits } of page.topics) {
+      if (lifecycle.isClosed || topic !== letterTopicOf(source)) continue
+      const ages = limits?.ageMs === undefined ? undefined : time.boundsOfAge(limits.ageMs)
+      await trimTopic(context, trims, topic, {
+        lettersOf: source,
+        throughId: higher(ages?.throughId ?? 0n, 0n),
+        late: ages?.late,
+        letterBytes: limits?.bytes,
+        holdBoundId,
+      })
+    }
+    after = page.after
+  }
+}
+
+/** Call this after the deletion of `source`, which has redacted its letters. */
+export async function deleteLetters(
+  context: LogContext,
+  trims: SharedTrims,
+  erasures: Erasures,
+  source: string,
+): Promise<void> {
+  const { database } = context
+  const topic = letterTopicOf(source)
+  if (database.schemaVersion < 8) return
+  const letters = await database.ask('describe_topic', { topic })
+  if (letters?.retention !== null) return
+  const trimmed = await trimTopic(context, trims, topic, { lettersOf: source, throughId: 0n })
+  if (trimmed?.result.throughSequence !== letters.lastSequence) return
+  await erasures
+    .deleteTopic(topic, { lastId: BigInt(letters.lastId), ifUnused: true })
+    .then(() => deleteLetters(context, trims, erasures, topic), unlessInUse)
+}

@@ -1,0 +1,16 @@
+import { manualClock } from '@goethe/core/testing'
+import { test } from 'vitest'
+import { assertEarlierLettersStay } from '../../../packages/core/tests-support/earlier-letters.js'
+import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { loadLastRelease, today } from './versions.js'
+
+test.skipIf(!hasLastRelease())('the dead letters of the last release go no sooner', async () => {
+  await using folder = await tempFolder()
+  const options = { clock: manualClock(), retentionIntervalMs: 1e12 }
+  await using old = await (await loadLastRelease()).openLog(folder.path, options)
+  await assertEarlierLettersStay(old, options.clock, async () => {
+    await old.close()
+    return today.openLog(folder.path, options)
+  })
+})
