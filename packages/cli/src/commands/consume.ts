@@ -1,5 +1,10 @@
 import type { ConsumerApi, ConsumerOptions, EventLogApi, TopicSelector } from '@goethe/core'
-import { isOverSeveral, runAckTimeoutMsMin } from '@goethe/core/internal'
+import {
+  checkCursorChange,
+  checkCursorTopics,
+  isOverSeveral,
+  runAckTimeoutMsMin,
+} from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { type DeliveryHandler, runDeliveries } from '../consume/delivery-loop.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'
@@ -152,9 +157,11 @@ export function consumeCommand(shell: Shell): Command {
           exitCode: exitCode.wrongUsage,
         })
       if (exec !== undefined) refuseExpandedVariable(exec)
-      await withLog(shell, options, { create: false }, (log) =>
-        consume(shell, log, topics, options),
-      )
+      await withLog(shell, options, { create: false }, async (log) => {
+        const cursor = { topic: checkCursorTopics(topics).name, consumer: options.consumer }
+        await checkCursorChange(log, cursor, 'move')
+        await consume(shell, log, topics, options)
+      })
       shell.signal.throwIfAborted()
     })
   withZoneOption(command, ['from'], 'a date without an offset, and of the times in text')

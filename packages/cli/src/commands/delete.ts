@@ -1,5 +1,5 @@
 import { type DeleteTopicOptions, type EventLogApi, isGoetheError } from '@goethe/core'
-import { isOverSeveral, plural, timeMin } from '@goethe/core/internal'
+import { checkCursorChange, isOverSeveral, plural, timeMin } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { confirm } from '../removal/confirm.js'
 import { type NamedConsumer, namedConsumer } from '../removal/named-consumer.js'
@@ -43,7 +43,7 @@ export function deleteCommand(shell: Shell): Command {
       const name = escapeControls(topic)
       await withLog(shell, options, { create: false }, async (log) => {
         if (consumer === undefined) await deleteTopic(shell, log, topic, options)
-        else await deleteConsumer(shell, await namedConsumer(log, topic, consumer), options)
+        else await deleteConsumer(shell, log, await namedConsumer(log, topic, consumer), options)
         if (isJson(options, output)) return output.json({ topic, consumer, deleted: true })
         const what = consumer === undefined ? name : `${escapeControls(consumer)} of ${name}`
         await output.line(`${what} deleted`)
@@ -105,9 +105,11 @@ async function hasWaitingEvents(log: EventLogApi, topic: string): Promise<boolea
 
 async function deleteConsumer(
   shell: Shell,
+  log: EventLogApi,
   { cursor, position }: NamedConsumer,
   options: Options,
 ): Promise<void> {
+  await checkCursorChange(log, cursor, 'delete')
   const { topic } = cursor
   const name = `${escapeControls(cursor.consumer)} of ${escapeControls(topic)}`
   const place = position && (isOverSeveral(topic) ? `id ${position.id}` : `#${position.sequence}`)

@@ -1,5 +1,5 @@
 import type { TopicSelector } from '@goethe/core'
-import { checkCursorTopics, describeTopics } from '@goethe/core/internal'
+import { checkCursorChange, checkCursorTopics, describeTopics } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { parseSelector } from '../arguments/position.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
@@ -24,6 +24,7 @@ export function holdCommand(shell: Shell): Command {
       const topic = checkCursorTopics(topics).name
       const name = escapeControls(`${consumer} of ${describeTopics(topic)}`)
       await withLog(shell, options, { create: false }, async (log) => {
+        if (!hold) await checkCursorChange(log, { topic, consumer }, 'release')
         if (await log.setHold(topics, consumer, hold)) return
         throw new Failure(`There is no consumer ${name}; goethe cursors lists the consumers`, {
           exitCode: exitCode.notFound,

@@ -1,5 +1,5 @@
 import type { TopicSelector } from '@goethe/core'
-import { checkCursorTopics, describeTopics } from '@goethe/core/internal'
+import { checkCursorChange, checkCursorTopics, describeTopics } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { parseSelector } from '../arguments/position.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
@@ -34,11 +34,12 @@ function commandFor(shell: Shell, action: 'pause' | 'resume', description: strin
     .argument('<topics>', "the consumer's topic, 'prefix*', or '*' for all topics", parseSelector)
     .argument('<consumer>', 'the name of the consumer')
     .action(async (topics: TopicSelector, consumer: string, options: LogCommandOptions) => {
-      await withLog(shell, options, { create: false }, (log) =>
-        log[`${action}Consumer`](topics, consumer),
-      )
-      const { output } = shell
       const topic = checkCursorTopics(topics).name
+      await withLog(shell, options, { create: false }, async (log) => {
+        if (action === 'pause') await checkCursorChange(log, { topic, consumer }, action)
+        await log[`${action}Consumer`](topics, consumer)
+      })
+      const { output } = shell
       if (isJson(options, output))
         return output.json({ topic, consumer, paused: action === 'pause' })
       await output.line(escapeControls(`${consumer} of ${describeTopics(topic)} is ${action}d`))

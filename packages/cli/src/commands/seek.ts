@@ -1,5 +1,11 @@
 import type { CursorStart, EventLogApi, LogEvent, PositionInput, SeekOptions } from '@goethe/core'
-import { checkCursorTopics, isOverSeveral, plural, positionInUtc } from '@goethe/core/internal'
+import {
+  checkCursorChange,
+  checkCursorTopics,
+  isOverSeveral,
+  plural,
+  positionInUtc,
+} from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'
@@ -57,6 +63,7 @@ export function seekCommand(shell: Shell): Command {
         const topics = await topicsOfText(log, topic)
         if (consumer !== undefined) {
           const { name } = checkCursorTopics(topics)
+          await checkCursorChange(log, { topic: name, consumer }, 'move')
           return moveConsumer(shell, log, { topic: name, consumer, position }, options)
         }
         await checkNamedTopic(log, topics)
@@ -76,7 +83,8 @@ export function seekCommand(shell: Shell): Command {
     details: [
       `Without --consumer, the command changes nothing. With --consumer, processes that use this consumer
 continue from the new position; processes that read through its cursor get the error GOETHE_FENCED.
-The command first prints how many events the consumer skips or processes again.
+The command first prints how many events the consumer skips or processes again. It refuses the cursors
+of projections and of workflows.
 
 A seek to a time goes by the events' own times. A consumer keeps the order of the log: it moves to the
 first event, in the order of the log, that is not older.`,

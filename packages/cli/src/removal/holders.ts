@@ -1,5 +1,5 @@
 import type { EventLogApi } from '@goethe/core'
-import { describeTopics } from '@goethe/core/internal'
+import { describeTopics, managerOf } from '@goethe/core/internal'
 import { shellWord } from '../arguments/command-line.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 import { escapeControls } from '../output/payload.js'
@@ -15,9 +15,13 @@ export async function noteHolders(
   const holders = (await ifAllowed(listHolds(log, topic))) ?? []
   for (const { topic: topics, consumer, boundedHold } of holders) {
     const bounds = boundedHold ? ' until they are 14 days old, or exceed a retention by size' : ''
+    const manager = await managerOf(log, { topic: topics, consumer })
+    const remedy = manager?.refuses.includes('release')
+      ? manager.advice
+      : `To end that, run goethe hold ${shellWord(topics)} ${shellWord(consumer)} --release.`
     const text =
       `The log keeps the unfinished events of consumer ${consumer} of ${describeTopics(topics)}${bounds}. ` +
-      `To end that, run goethe hold ${shellWord(topics)} ${shellWord(consumer)} --release.`
+      remedy
     await notes.line(escapeControls(text))
   }
 }

@@ -10,11 +10,16 @@ import { call } from '../server/request.js'
 import { topicsText } from './consumer-link.js'
 import { MoveDialog } from './move-dialog.js'
 import { waitingText } from './trouble-badges.js'
+import { useManager } from './use-manager.js'
 
 type Action = 'Pause' | 'Resume' | 'Move'
 
 /** The buttons that pause, resume or move a consumer. */
 export function ConsumerActions({ cursor }: { cursor: Cursor }): JSX.Element {
+  const manager = useManager(cursor)
+  const isOffered = (action: Action): boolean =>
+    action === 'Resume' ||
+    (manager !== undefined && !manager?.refuses.includes(action === 'Move' ? 'move' : 'pause'))
   const dialogOf = (action: Action): JSX.Element =>
     action === 'Move' ? (
       <MoveDialog cursor={cursor} />
@@ -23,13 +28,21 @@ export function ConsumerActions({ cursor }: { cursor: Cursor }): JSX.Element {
     )
   return (
     <>
-      {actionsOf(cursor).map((action) => (
-        <button key={action} type="button" onClick={() => openDialog(dialogOf(action))}>
-          {action}
-        </button>
-      ))}
+      {actionsOf(cursor)
+        .filter(isOffered)
+        .map((action) => (
+          <button key={action} type="button" onClick={() => openDialog(dialogOf(action))}>
+            {action}
+          </button>
+        ))}
     </>
   )
+}
+
+/** Says why a cursor of a projection or of workflows has no Move, and what to do instead. */
+export function ManagerNote({ cursor }: { cursor: Cursor }): JSX.Element | null {
+  const manager = useManager(cursor)
+  return manager ? <p class="quiet">You cannot move this cursor. {manager.advice}</p> : null
 }
 
 function PauseDialog({ cursor, action }: { cursor: Cursor; action: Action }): JSX.Element {

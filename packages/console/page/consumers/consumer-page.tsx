@@ -9,7 +9,7 @@ import type { Cursor } from '../server/answers.js'
 import { type WorkWithBacklog, workPath } from '../server/consumer-work.js'
 import { type CursorName, isPlain, keyOf, loadCursor, maySee } from '../server/cursors.js'
 import { BusiestValues } from './busiest-values.js'
-import { ConsumerActions } from './consumer-actions.js'
+import { ConsumerActions, ManagerNote } from './consumer-actions.js'
 import { ConsumerFacts, PositionFacts, WhyJobsWait } from './consumer-facts.js'
 import { TopicsLink, type View, views } from './consumer-link.js'
 import { DiscardAll } from './discard-all.js'
@@ -64,6 +64,7 @@ export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
         </Empty>
       )}
       {cursor === null && <Empty>These topics have no consumer with this name.</Empty>}
+      {cursor && <ManagerNote cursor={cursor} />}
       {cursor && (isPlain(cursor) ? <PlainCursor cursor={cursor} /> : <Jobs cursor={cursor} />)}
     </main>
   )

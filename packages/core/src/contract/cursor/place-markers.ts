@@ -2,7 +2,7 @@ import type { CursorDescription } from '../api/cursor-api.js'
 import { replayConsumer } from '../arguments/dead-letter-options.js'
 
 /** The cursors with `hold` that keep trims away from a journal of workflows. They stay days behind the journal's end. */
-const journalKeepers = ['keeper', 'quiet-keeper']
+export const journalKeepers: readonly string[] = ['keeper', 'quiet-keeper']
 
 /**
  * Whether Goethe keeps this cursor only to mark a place. No worker gets the events after it, so they must not count as

@@ -1,0 +1,64 @@
+import { type Run, workflows } from '@goethe/workflows'
+import { connect } from '@goethe/client'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type TestServer, startTestServer } from '../../../server/tests-support/test-server.js'
+import { runGoethe } from '../../tests-support/run-goethe.js'
+
+let server: TestServer
+let address: string
+
+beforeAll(async () => {
+  server = await startTestServer()
+  address = `127.0.0.1:${server.server.addresses.grpc!.port}`
+  await using log = await connect(address)
+  await log.append('sales', ['a', 'b'])
+  const wait = (run: Run) => run.waitFor('paid', { tags: [run.id] }, { timeoutMs: 86_400_000 })
+  const flows = workflows(log, { wait }, { watch: ['sales'] })
+  await flows.start('wait', 'one')
+  await using worker = await flows.work()
+  await worker.idle()
+  const instance = { id: 'one', isRunning: true }
+  await log.reportProjection('sales', 'sums', { version: 1, state: 'ok', instance })
+  await log.cursor('sales', 'projection-sums', { hold: 'bounded' }).seek('start')
+  await log.cursor('sales', 'keeper', { hold: true }).seek('start')
+})
+afterAll(() => server[Symbol.asyncDispose]())
+
+const goethe = (line: string) => runGoethe([...line.split(' '), '--server', address])
+
+test.for([
+  ['seek workflows end -c keeper', 'lower keepMs'],
+  ['hold workflows keeper --release', 'lower keepMs'],
+  ['delete workflows -c keeper --yes', 'lower keepMs'],
+  ['consume workflows -c keeper --drain', 'lower keepMs'],
+  ['seek workflows end -c executor', 'cancel it'],
+  ['seek sales end -c workflows-router', 'cancel it'],
+  ['seek sales end -c projection-sums', 'let apply ignore it'],
+  ['pause sales projection-sums', 'stop its program'],
+  ['delete sales -c projection-sums --yes', 'stop its program'],
+] as const)('goethe %s is refused', async ([line, advice]) => {
+  const { code, stderr } = await goethe(line)
+  expect(stderr).toContain(advice)
+  expect(code).not.toBe(0)
+})
+
+test.for([
+  'seek sales end -c keeper',
+  'seek sales end -c projection-other',
+  'seek sales end -c mail-router',
+  'pause workflows executor',
+])('goethe %s works', async (line) => {
+  expect((await goethe(line)).code).toBe(0)
+})
+
+test.for([
+  ['POST', 'workflows/cursors/keeper/seek', { to: 'end' }, 409],
+  ['POST', 'workflows/cursors/keeper/hold', { hold: false }, 409],
+  ['DELETE', 'workflows/cursors/keeper', undefined, 409],
+  ['POST', 'workflows/cursors/executor/seek', { to: 'end' }, 409],
+  ['POST', 'sales/cursors/projection-sums/seek', { to: 'seq:2' }, 409],
+  ['POST', 'workflows/cursors/keeper/seek', { to: 'start', hold: true }, 200],
+  ['POST', 'sales/cursors/projection-sums/seek?boundedHold=true', { to: 'start' }, 200],
+] as const)('%s %s with %j gets the status %i', async ([method, path, body, status]) => {
+  expect((await server.send(method, `/v1/topics/${path}`, body)).status).toBe(status)
+})

@@ -1,0 +1,33 @@
+import {
+  type CursorCatalog,
+  type CursorManager,
+  managerOf,
+  mayBeManaged,
+} from '@goethe/core/internal'
+import { useAnswer } from '../parts/use-answer.js'
+import { type CursorName, cursorsPathOf, keyOf, loadCursors, maySee } from '../server/cursors.js'
+import { pathOf } from '../server/path.js'
+import { type RequestOptions, call } from '../server/request.js'
+
+type Projections = Awaited<ReturnType<CursorCatalog['projections']>>
+
+/** The projection or the journal that a cursor belongs to. It is null if there is none, and undefined while that is unknown. */
+export function useManager(cursor: CursorName): CursorManager | null | undefined {
+  const mayBe = mayBeManaged(cursor.consumer)
+  const { result } = useAnswer(mayBe ? keyOf(cursor) : undefined, {
+    load: async (_key, options) => (await managerOf(catalogOf(options), cursor)) ?? null,
+  })
+  return mayBe ? result : null
+}
+
+function catalogOf(options: RequestOptions): CursorCatalog {
+  return {
+    cursors: async ({ topic }) =>
+      maySee({ topic, consumer: '' })
+        ? (await loadCursors(cursorsPathOf({ topic }), options)).cursors
+        : [],
+    projections: async () =>
+      (await call<{ projections: Projections }>(pathOf(['v1', 'projections']), options))
+        .projections,
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * The cursors that a projection or the workers of a journal move by themselves. A change by hand would destroy runs, or
+ * only seem to work. The command line, the console and the HTTP API ask here before they change a cursor.
+ */
+import type { CursorDescription } from '../api/cursor-api.js'
+import type { ProjectionDescription } from '../api/projection-api.js'
+import { checkCursorTopics } from '../arguments/cursor-topics.js'
+import { ArgumentError, GoetheError, isGoetheError } from '../errors.js'
+import { holdOfProjection } from '../removal/unmoved-holds.js'
+import { journalConsumers, journalKeepers } from './place-markers.js'
+
+type CursorName = Pick<CursorDescription, 'topic' | 'consumer'>
+
+/** What the decision needs of a log. */
+export interface CursorCatalog {
+  cursors(options: {
+    topic: string
+  }): Promise<readonly Pick<CursorDescription, 'topic' | 'consumer' | 'hold'>[]>
+  projections(): Promise<readonly Pick<ProjectionDescription, 'name' | 'topics' | 'isRunning'>[]>
+}
+
+export type CursorChange = 'move' | 'pause' | 'release' | 'delete'
+
+export interface CursorManager {
+  readonly type: 'projection' | 'journal'
+  readonly refuses: readonly CursorChange[]
+  /** Says what the cursor is for, and what to do instead of those changes. */
+  readonly advice: string
+}
+
+const routerEnd = '-router'
+
+/** False if the name alone shows that nothing manages the cursor. */
+export function mayBeManaged(consumer: string): boolean {
+  return (
+    consumer.startsWith(holdOfProjection('')) ||
+    consumer.endsWith(routerEnd) ||
+    journalKeepers.includes(consumer) ||
+    journalConsumers.includes(consumer)
+  )
+}
+
+/** A program may give its own cursor such a name, so the log must also have the projection or the journal. */
+export async function managerOf(
+  log: CursorCatalog,
+  cursor: CursorName,
+): Promise<CursorManager | undefined> {
+  if (!mayBeManaged(cursor.consumer)) return undefined
+  return (await projectionOf(log, cursor)) ?? (await journalOf(log, cursor))
+}
+
+/** Rejects with GOETHE_CONFLICT if the cursor's manager refuses the change. */
+export async function checkCursorChange(
+  log: CursorCatalog,
+  cursor: CursorName,
+  change: CursorChange,
+): Promise<void> {
+  const manager = await managerOf(log, cursor)
+  if (!manager?.refuses.includes(change)) return
+  const message = `You cannot ${change} the cursor '${cursor.consumer}'. ${manager.advice}`
+  throw new GoetheError('GOETHE_CONFLICT', message)
+}
+
+async function projectionOf(
+  log: CursorCatalog,
+  { topic, consumer }: CursorName,
+): Promise<CursorManager | undefined> {
+  if (!consumer.startsWith(holdOfProjection(''))) return undefined
+  const named = (await log.projections()).filter(({ name }) => holdOfProjection(name) === consumer)
+  const own = named.filter(({ topics }) => nameOf(topics) === topic)
+  if (own.length === 0) return undefined
+  return {
+    type: 'projection',
+    refuses: own.some(({ isRunning }) => isRunning)
+      ? ['move', 'pause', 'delete']
+      : ['move', 'pause'],
+    advice:
+      `It only holds events for the projection '${own[0]!.name}', which has its position in its own store. ` +
+      'To skip an event, let apply ignore it. To apply events again, raise the version. ' +
+      'To pause or retire the projection, stop its program.',
+  }
+}
+
+/** Undefined for a list of topics that is too long for a cursor. */
+function nameOf(topics: ProjectionDescription['topics']): string | undefined {
+  try {
+    return checkCursorTopics(topics).name
+  } catch {
+    return undefined
+  }
+}
+
+async function journalOf(
+  log: CursorCatalog,
+  { topic, consumer }: CursorName,
+): Promise<CursorManager | undefined> {
+  const isRouter = consumer.endsWith(routerEnd)
+  const isKeeper = journalKeepers.includes(consumer)
+  if (!isRouter && !isKeeper && !journalConsumers.includes(consumer)) return undefined
+  const journal = isRouter ? consumer.slice(0, -routerEnd.length) : topic
+  if (!(await hasWorkerCursors(log, journal))) return undefined
+  const runs = `the runs in '${journal}'`
+  const toEnd = 'To end a run, cancel it.'
+  if (isKeeper) {
+    return {
+      type: 'journal',
+      refuses: ['move', 'pause', 'release', 'delete'],
+      advice: `It keeps trims and retention from destroying ${runs}. ${toEnd} To remove finished runs sooner, lower keepMs. To remove all runs, delete the topic.`,
+    }
+  }
+  // The manual has users delete the router of a topic that they no longer watch.
+  return {
+    type: 'journal',
+    refuses: isRouter ? ['move'] : ['move', 'delete'],
+    advice: `It wakes ${runs}, which would wait for ever if it skipped an event. ${toEnd} To repeat a failed run, retry it.`,
+  }
+}
+
+/** Every worker of workflows creates these two cursors in its journal. */
+async function hasWorkerCursors(log: CursorCatalog, topic: string): Promise<boolean> {
+  try {
+    const own = (await log.cursors({ topic })).filter((cursor) => cursor.topic === topic)
+    return (
+      own.some(({ consumer, hold }) => consumer === 'keeper' && hold) &&
+      own.some(({ consumer }) => consumer === 'executor')
+    )
+  } catch (error) {
+    // The name of another consumer may end like that of a router, and begin with anything.
+    if (isGoetheError(error, 'GOETHE_FORBIDDEN') || error instanceof ArgumentError) return false
+    throw error
+  }
+}
