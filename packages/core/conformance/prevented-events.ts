@@ -51,14 +51,42 @@ export function preventedEventTests({ group, test }: Suite): void {
       }
     })
 
-    test('a recurring event stays, and so does one that asks for other events', async ({ log }) => {
+    for (const [removal, remove] of Object.entries({
+      'a trim': (log) => log.trim('orders', { before: 'end' }),
+      'a deletion': (log) => log.deleteTopic('orders'),
+      'a deletion with conditions': async (log) => {
+        const lastId = (await log.describe('orders')).last.id
+        await log.deleteTopic('orders', { lastId, ifUnused: true })
+      },
+    } satisfies Record<string, (log: EventLogApi) => Promise<unknown>>)) {
+      test(`${removal} drops one-time and recurring events`, async ({ log }) => {
+        for (const order of [1, 2]) {
+          const unless = { in: 'orders', match: isPaid(order) }
+          await log.schedule('mails', 'x', { key: `once-${order}`, delayMs, unless })
+          await log.schedule('mails', 'x', { key: `again-${order}`, everyMs: delayMs, unless })
+        }
+        await log.append('orders', paid(1))
+        await remove(log)
+        assertEqual((await keysOf(log)).sort(), ['again-2', 'once-2'])
+        await assertSound(log)
+      })
+    }
+
+    test('a recurring event stays while the event that it finds does', async ({ log }) => {
+      const unless = { match: isPaid(2) }
+      await log.schedule('orders', 'x', { key: 'again', everyMs: delayMs, unless })
+      await log.append('orders', [paid(1), paid(2)])
+      await log.trim('orders', { before: 2 })
+      assertEqual(await keysOf(log), ['again'])
+    })
+
+    test('an event stays if it asks for other events', async ({ log }) => {
       const { lastId: after } = await log.append('orders', paid(1))
       const match = isPaid(1)
-      await log.schedule('orders', 'x', { key: 'again', everyMs: delayMs, unless: { match } })
       await log.schedule('orders', 'x', { key: 'later', delayMs, unless: { match, after } })
       await log.schedule('other', 'x', { key: 'other', delayMs, unless: { match } })
       await log.trim('orders', { before: 'end' })
-      assertEqual((await keysOf(log)).sort(), ['again', 'later', 'other'])
+      assertEqual((await keysOf(log)).sort(), ['later', 'other'])
     })
 
     test(

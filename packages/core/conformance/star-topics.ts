@@ -1,5 +1,6 @@
-/** A '*' at the end of a name is no wildcard. */
-import type { ReadTopics } from '../src/contract/api/read-api.js'
+/** A '*' in a name is no wildcard. */
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ReadTopics, TopicSelector } from '../src/contract/api/read-api.js'
 import { decide } from '../src/contract/decide/decide.js'
 import { fold } from '../src/contract/decide/fold.js'
 import { assert, assertArgumentError, assertEqual, assertRejects } from './assert.js'
@@ -10,7 +11,95 @@ import { texts } from './support.js'
 const match = { tags: ['person:4'] }
 const counting = { initial: (): number => 0, evolve: (count: number): number => count + 1 }
 
+type Calls<Topics> = Record<string, (log: EventLogApi, topics: Topics) => Promise<unknown>>
+
+const later = { key: 'key', delayMs: 86_400_000 }
+
+const callsWithLists: Calls<ReadTopics> = {
+  read: (log, topics) => log.read(topics).toArray(),
+  seek: (log, topics) => log.seek(topics, 'end'),
+  decide: (log, topics) =>
+    decide(log, 'users', { in: topics, ...counting }, () => ({ type: 'Placed' })),
+  cursor: (log, topics) => log.cursor(topics, 'a').read().toArray(),
+  consumer: (log, topics) => log.consumer(topics, 'a').idle(),
+  setHold: (log, topics) => log.setHold(topics, 'a', true),
+  describeConsumer: (log, topics) => log.describeConsumer(topics, 'b'),
+  append: (log, topics) => log.append('users', 'x', { unless: { in: topics, match } }),
+  appendAll: (log, topics) =>
+    log.appendAll([{ topic: 'users', payloads: 'x', unless: { in: topics, match } }]),
+  schedule: (log, topics) =>
+    log.schedule('users', 'x', { ...later, unless: { in: topics, match } }),
+}
+
+const callsWithPrefixes: Calls<TopicSelector> = {
+  ...callsWithLists,
+  histogram: (log, topics) => log.histogram(topics),
+  scheduled: (log, topics) => log.scheduled(topics),
+  redact: (log, topics) => log.redact(topics, { match, reason: 'asked' }),
+}
+
+const callsWithNames: Calls<string> = {
+  ...callsWithPrefixes,
+  topics: (log, prefix) => log.topics({ prefix }),
+  fold: (log, topic) => fold(log, topic, counting),
+  describe: (log, topic) => log.describe(topic),
+  unschedule: (log, topic) => log.unschedule(topic, 'key'),
+  setRetention: (log, topic) => log.setRetention(topic, { count: 1 }),
+  replayDeadLetters: (log, topic) => log.replayDeadLetters(topic),
+  settleDeadLetter: (log, topic) => log.settleDeadLetter(`${topic}/dead-letters`, 1n, 'discard'),
+  trim: (log, topic) => log.trim(topic, { before: 'end' }),
+  deleteTopic: (log, topic) => log.deleteTopic(topic),
+}
+
 export function starTopicTests({ group, test }: Suite): void {
+  group("a name with '*'", () => {
+    const refuses = <Topics>(calls: Calls<Topics>, topics: Topics): void =>
+      test(`every call refuses ${JSON.stringify(topics)} if a topic fits it`, async ({ log }) => {
+        for (const topic of ['shop/1/orders', 'refunds']) await log.append(topic, match)
+        const others: string[] = []
+        for (const [name, call] of Object.entries(calls)) {
+          const code = await call(log, topics).then(
+            () => 'no error',
+            (error: { code?: string }) => error.code,
+          )
+          if (code !== 'GOETHE_TOPIC_NOT_FOUND') others.push(`${name}: ${code}`)
+        }
+        assertEqual(others, [])
+        assertEqual(await log.topics(), ['refunds', 'shop/1/orders'])
+      })
+    for (const name of ['shop/*', 'shop/*/orders', '*/orders']) refuses(callsWithNames, name)
+    refuses(callsWithPrefixes, { prefix: 'shop/*/' })
+    refuses(callsWithLists, ['refunds', 'shop/*'])
+
+    test('may be missing if no topic fits it, or if others have a star too', async ({ log }) => {
+      for (const topic of ['sum/2+3', 'term/2x3', 'term/2*5']) await log.append(topic, 'x')
+      for (const topic of ['sum/2*4', 'term/2*3']) {
+        assertEqual(await log.read(topic).toArray(), [])
+        assertEqual(await log.seek(topic, 'end'), undefined)
+        await log.append('users', 'x', { unless: { in: topic, match } })
+      }
+    })
+
+    test('may be missing in the condition of a topic that has a star too', async ({ log }) => {
+      await log.append('state/fives', 'x')
+      await log.append('five*', 'x', { unless: { in: 'state/five*', match } })
+      assertEqual((await log.describe('five*')).count, 1)
+    })
+
+    test('may be missing in a list of one name', async ({ log }) => {
+      await log.append('term/2x3', 'x')
+      assertEqual(await log.read(['term/2*3']).toArray(), [])
+      assertEqual(await log.seek(['term/2*3'], 'end'), undefined)
+    })
+
+    test('in a condition keeps the order of appends', { needs: ['inProcess'] }, async ({ log }) => {
+      await log.append('five*', 'hotel')
+      const unless = { in: 'five*', match }
+      await Promise.all([log.append('users', 'first', { unless }), log.append('users', 'second')])
+      assertEqual(texts(await log.read('users').toArray()), ['first', 'second'])
+    })
+  })
+
   group("a name that ends with '*'", () => {
     test('is refused before any write if there is no such topic', async ({ log }) => {
       await log.append('order-1', match)

@@ -1,5 +1,6 @@
 /** Finds out which events a fork inherits from its source. */
 import type { LogEvent } from '@goethe/core'
+import { literally } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { isJsonStream } from './stream-messages.js'
 import { type Place, beginning, isSamePlace, offsetOf } from './stream-place.js'
@@ -54,7 +55,7 @@ async function hasPlace(log: StreamLog, source: Stream, place: Place): Promise<b
   const range = ranges.find(({ after, through }) => {
     return place.id > after.id && (through === undefined || place.id <= through.id)
   })
-  const event = range && (await log.seek(range.topic, place.id))
+  const event = range && (await log.seek(literally(range.topic), place.id))
   return event !== undefined && isSamePlace(event, place)
 }
 

@@ -3,6 +3,7 @@
  * no longer see such a stream. Only the server whose log accepts writes does this.
  */
 import { type Clock, isGoetheError } from '@goethe/core'
+import { literally } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { deleteLoaded } from './delete-stream.js'
 import { type StreamRecord, recordOf } from './stream-record.js'
@@ -97,7 +98,7 @@ export class StreamCleaner {
 
   async #clean(topic: string): Promise<void> {
     const { streams, log } = this.#options
-    const change = await log.seek(stateTopicOf(topic), 'end')
+    const change = await log.seek(literally(stateTopicOf(topic)), 'end')
     if (change === undefined || !needsCare(recordOf(change))) return
     const stream = await streams.load(topic)
     if (stream.changed.id !== change.id) return

@@ -1,6 +1,6 @@
 /** The streams of a log: finds out how each one is now. */
 import { type Consistency, GoetheError, type TopicDescription, isGoetheError } from '@goethe/core'
-import { nanoseconds } from '@goethe/core/internal'
+import { literally, nanoseconds } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { LastingGaps } from './lasting-gaps.js'
 import { type Place, beginning, placeOfOffset } from './stream-place.js'
@@ -54,7 +54,7 @@ export class Streams {
 
   async load(topic: string): Promise<Stream> {
     // The state comes first. If it says that the stream is closed, the last event is the final one.
-    const change = await this.log.seek(stateTopicOf(topic), 'end')
+    const change = await this.log.seek(literally(stateTopicOf(topic)), 'end')
     const described = await this.#describe(topic)
     const last = described?.last ?? beginning
     const changed = change ?? beginning

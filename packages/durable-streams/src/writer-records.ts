@@ -3,6 +3,7 @@
  * records outlive trims, retention and redactions. Each writer has a tag, and its last record counts.
  */
 import { type AppendEntry, type LogEvent, isGoetheError } from '@goethe/core'
+import { literally } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { shortNameOf, writersTopicOf } from './stream-topics.js'
 import { type Stream, type Streams, startOf } from './streams.js'
@@ -45,7 +46,7 @@ export async function lastWriterRecord(
   tag: string,
 ): Promise<WriterRecord | undefined> {
   const options = { match: { tags: [shortNameOf(tag)] }, reverse: true, limit: 1 }
-  const [event] = await log.read(writersTopicOf(stream.topic), options).toArray()
+  const [event] = await log.read(literally(writersTopicOf(stream.topic)), options).toArray()
   return event !== undefined && isOf(stream, event) ? event.json<WriterRecord>() : undefined
 }
 
@@ -60,7 +61,7 @@ export async function compactWriterRecords(
   const latest = new Map<string, LogEvent>()
   let count = 0
   let after = 0n
-  for await (const event of log.read(topic)) {
+  for await (const event of log.read(literally(topic))) {
     for (const tag of event.tags) latest.set(tag, event)
     after = event.id
     count++
@@ -85,7 +86,7 @@ export async function dropWriterRecords(
   log: StreamLog,
   topic: string,
 ): Promise<void> {
-  const last = await log.seek(topic, 'end')
+  const last = await log.seek(literally(topic), 'end')
   if (last === undefined || last.redacted !== undefined) return
   if (isOf(await streams.load(last.json<WriterRecord>().topic), last)) return
   await log.deleteTopic(topic, { lastId: last.id }).catch((error: unknown) => {

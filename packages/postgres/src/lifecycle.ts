@@ -4,9 +4,19 @@ import { closedError } from '@goethe/core/engine'
 export class Lifecycle {
   readonly #enders = new Set<() => unknown>()
   #isClosed = false
+  #retentionEndMs = 0
 
   get isClosed(): boolean {
     return this.#isClosed
+  }
+
+  /** True once the log is closed, except during its last run of retention. */
+  get stopsRetention(): boolean {
+    return this.#isClosed && performance.now() >= this.#retentionEndMs
+  }
+
+  allowRetention(durationMs: number): void {
+    this.#retentionEndMs = performance.now() + durationMs
   }
 
   assertOpen(): void {

@@ -97,6 +97,7 @@ import {
   readStarTopic,
   shareRetentions,
   starCheckOf,
+  withLookUpCheck,
   topicsArgument,
   warnOfRedaction,
   wholeCursorList,
@@ -233,7 +234,7 @@ export class WebClient implements BasicLogApi {
   }
 
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
-    return wholeScheduledList(options, (page) => this.#pageOfScheduled(topics, page))
+    return wholeScheduledList(this, topics, options, (page) => this.#pageOfScheduled(topics, page))
   }
 
   async #pageOfScheduled(
@@ -281,10 +282,18 @@ export class WebClient implements BasicLogApi {
     return new WebReader<EventOf<Shape>>(open, signal)
   }
 
-  async seek(
+  seek(
     topics: ReadTopics,
     position: PositionInput,
     options: SeekOptions = {},
+  ): Promise<LogEvent | undefined> {
+    return withLookUpCheck(this, topics, this.#seek(topics, position, options), 'lists')
+  }
+
+  async #seek(
+    topics: ReadTopics,
+    position: PositionInput,
+    options: SeekOptions,
   ): Promise<LogEvent | undefined> {
     this.#assertOpen()
     const seek = checkSeek(topics, position, options, this.#clock)
@@ -333,7 +342,7 @@ export class WebClient implements BasicLogApi {
   }
 
   topics(options?: TopicsOptions): Promise<string[]> {
-    return wholeTopicList(options, (page) => this.#pageOfTopics(page))
+    return wholeTopicList(this, options, (page) => this.#pageOfTopics(page))
   }
 
   async #pageOfTopics(options: TopicsOptions = {}): Promise<string[]> {
@@ -447,7 +456,15 @@ export class WebClient implements BasicLogApi {
     return (await this.#post<{ settled: boolean }>(`${pathOf(topic)}/settle`, body)).settled
   }
 
-  async describeConsumer(
+  describeConsumer(
+    topics: ReadTopics,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription> {
+    return withLookUpCheck(this, topics, this.#describeConsumer(topics, consumer, options), 'lists')
+  }
+
+  async #describeConsumer(
     topics: ReadTopics,
     consumer: string,
     options?: DescribeConsumerOptions,

@@ -8,6 +8,7 @@ export class LogLifecycle {
   readonly #parts: LogParts
   readonly #onClose: () => void
   readonly #appends = new Set<Promise<unknown>>()
+  readonly #trims = new Set<Promise<unknown>>()
   #hasUpkeep = false
   #closing: Promise<void> | undefined
   #cleanUp: Promise<void> | undefined
@@ -65,14 +66,14 @@ export class LogLifecycle {
     if (this.#hasUpkeep && this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
   }
 
-  /** Makes closing wait for an append or a trim that still reads after its commit. */
-  async finish<Result>(append: Promise<Result>): Promise<Result> {
-    this.#appends.add(append)
-    try {
-      return await append
-    } finally {
-      this.#appends.delete(append)
-    }
+  /** Makes closing wait for an append that still reads after its commit. */
+  finish<Result>(append: Promise<Result>): Promise<Result> {
+    return keptIn(this.#appends, append)
+  }
+
+  /** Lets a trim read and write until its end, even if the log closes meanwhile. */
+  finishTrim<Result>(trim: () => Promise<Result>): Promise<Result> {
+    return keptIn(this.#trims, this.#parts.access.finish(trim))
   }
 
   close(): Promise<void> {
@@ -94,8 +95,8 @@ export class LogLifecycle {
     this.close().catch(() => undefined)
   }
 
-  /** Consumers have stored their positions by now. A replica closes with each change of the leader, and lives on. */
-  async #applyRetention(): Promise<void> {
+  /** Call this when the program ends, after its consumers. A replica closes with each change of the leader, and lives on. */
+  async applyRetention(): Promise<void> {
     const { access, committer, counts, retention, store } = this.#parts
     if (!this.#hasUpkeep || store.root.localCopy !== undefined) return
     await committer.settled()
@@ -118,7 +119,8 @@ export class LogLifecycle {
     await groups.close(closedError())
     await this.#parts.reports.settled()
     await this.#parts.cursors.queued()
-    await this.#applyRetention()
+    await Promise.allSettled(this.#trims)
+    await this.applyRetention()
     await this.#parts.erasures.close()
     await committer.close(closedError)
     await Promise.allSettled(this.#appends)
@@ -129,5 +131,17 @@ export class LogLifecycle {
     await this.#cleanUp
     await store.close()
     this.#onClose()
+  }
+}
+
+async function keptIn<Result>(
+  calls: Set<Promise<unknown>>,
+  call: Promise<Result>,
+): Promise<Result> {
+  calls.add(call)
+  try {
+    return await call
+  } finally {
+    calls.delete(call)
   }
 }

@@ -69,6 +69,8 @@ declare
   of_topic text := erasure.topics->>'topic';
   t goethe.topics;
   step record;
+  prevented jsonb;
+  end_id bigint;
   now bigint := goethe.now(request);
 begin
   if erasure.name is null then return goethe.erasure_state(request->>'name'); end if;
@@ -94,6 +96,7 @@ begin
     return goethe.erasure_state(erasure.name);
   end if;
   if step.is_last then erasure.stage := 'content'; end if;
+  prevented := goethe.search_prevented(t, step.end_id);
   -- Their backlogs may be long, so the cursors go before the log is locked.
   if erasure.is_whole then perform goethe.delete_cursors(of_topic); end if;
   perform goethe.lock_log();
@@ -107,8 +110,9 @@ begin
   select * into t
   from goethe.topics
   where topic = of_topic;
-  perform goethe.remove_events(
-    t, case when erasure.is_whole then erasure.through_id else step.end_id end, now);
+  end_id := case when erasure.is_whole then erasure.through_id else step.end_id end;
+  perform goethe.drop_prevented(t, end_id, prevented);
+  perform goethe.remove_events(t, end_id, now);
   if erasure.is_whole then
     perform goethe.drop_topic(of_topic, now);
     if is_caller then perform goethe.delete_waiting(of_topic); end if;
@@ -242,6 +246,7 @@ declare
   conflict jsonb;
   step record;
   is_last boolean;
+  prevented jsonb;
 begin
   perform goethe.lock_cursors();
   perform goethe.lock_letters(of_topic);
@@ -263,6 +268,7 @@ begin
   end if;
   conflict := coalesce(conflict, goethe.conflict_of_cursors(request));
   if conflict is null then
+    prevented := goethe.search_prevented(t, step.end_id);
     conflict := goethe.lock_for_deletion(request, checked_id, is_last);
   end if;
   if conflict is not null then return jsonb_build_object('conflict', conflict); end if;
@@ -271,6 +277,8 @@ begin
   select * into t
   from goethe.topics
   where topic = of_topic;
+  perform goethe.drop_prevented(
+    t, case when is_last then goethe.last_id() else step.end_id end, prevented);
   if not is_last then
     perform goethe.shrink_topic(request, t, coalesce(step.end_id, 0), step.is_last);
     return '{}';

@@ -1,8 +1,8 @@
 -- The `unless` of a scheduled event would not find an event that a trim has removed. So each step
--- of a trim drops the one-time events that its events prevent. The log would skip them at their
--- time anyway. A recurring event stays, because each occurrence asks anew.
+-- of a trim or a deletion drops the scheduled events that its events prevent. The log would skip
+-- each of their occurrences anyway.
 
--- Whether any one-time event has a condition.
+-- Whether any scheduled event has a condition.
 create function goethe.has_conditions() returns boolean language plpgsql stable as $$
 begin
   -- The order keeps the planner from a scan of all scheduled events. It is the expression of the
@@ -10,7 +10,7 @@ begin
   -- there is no such tag.
   perform
   from goethe.waiting
-  where search is not null and recurrence is null
+  where search is not null
   order by (case
     when jsonb_path_match(search, '$.items[*].tags[0] != $.items[0].tags[0]')
       or jsonb_array_length(jsonb_path_query_array(search, '$.items[*].tags[0]'))
@@ -42,7 +42,6 @@ begin
         select *
         from goethe.waiting
         where search is not null
-          and recurrence is null
           -- This is the expression of the index again.
           and (case
             when jsonb_path_match(search, '$.items[*].tags[0] != $.items[0].tags[0]')
@@ -56,24 +55,31 @@ begin
     where goethe.conflict(w.search, greatest(w.after, after_id), through_id) is not null);
 end $$;
 
--- Searches for the next step of a trim, before the log's lock. Returns the { events } that
+-- Searches for a step that ends at `through_id`, before the log's lock. Returns the { events } that
 -- `find_prevented` has found up to { throughId }, or null if no scheduled event has a condition.
+create function goethe.search_prevented(t goethe.topics, through_id bigint) returns jsonb
+language plpgsql stable as $$
+begin
+  if not goethe.has_conditions() then return null; end if;
+  return jsonb_build_object(
+    'throughId', coalesce(through_id, 0),
+    'events', goethe.find_prevented(t.topic, t.trimmed_id, through_id));
+end $$;
+
+-- As `search_prevented`, for the next step of a trim.
 create function goethe.prepare_prevented(request jsonb) returns jsonb language plpgsql stable as $$
 declare
   t goethe.topics;
-  through_id bigint;
 begin
   if not goethe.has_conditions() then return null; end if;
   select * into t
   from goethe.topics
   where topic = request->>'topic';
   if not found then return null; end if;
-  through_id := coalesce((goethe.requested_step(t, request)).end_id, 0);
-  return jsonb_build_object(
-    'throughId', through_id, 'events', goethe.find_prevented(t.topic, t.trimmed_id, through_id));
+  return goethe.search_prevented(t, (goethe.requested_step(t, request)).end_id);
 end $$;
 
--- Drops the events that `prepare_prevented` has found. The caller holds the log's lock, and then
+-- Drops the events that `search_prevented` has found. The caller holds the log's lock, and then
 -- removes the topic's events up to `end_id`.
 create function goethe.drop_prevented(t goethe.topics, end_id bigint, prepared jsonb) returns void
 language plpgsql as $$
@@ -81,9 +87,10 @@ declare
   events jsonb := prepared->'events';
   dropped_hash numeric;
 begin
-  if events is null then return; end if;
+  -- The first condition may have come since the search.
+  if events is null and not goethe.has_conditions() then return; end if;
   -- Appends or another trim may have moved the end of the step since the search.
-  events := events || goethe.find_prevented(
+  events := coalesce(events, '[]') || goethe.find_prevented(
     t.topic, greatest((prepared->>'throughId')::bigint, t.trimmed_id), end_id);
   if events = '[]' then return; end if;
   with dropped as (

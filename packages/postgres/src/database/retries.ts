@@ -27,7 +27,7 @@ export class Retries {
   /** True once the address has led to a server that takes writes. */
   hasWritten = false
   readonly #pool: PostgresPool
-  readonly #deadlineMs: number
+  #deadlineMs: number
   readonly #running = new Set<Promise<unknown>>()
   #hasConnected = false
 
@@ -52,6 +52,11 @@ export class Retries {
     const outcome = await this.#track(this.#attempt(this.#deadlineMs, work, quietMs))
     if ('result' in outcome) return outcome.result
     throw outcome.error
+  }
+
+  /** Gives the calls that begin from now on at most this much time. */
+  shortenDeadline(deadlineMs: number): void {
+    this.#deadlineMs = Math.min(this.#deadlineMs, deadlineMs)
   }
 
   /** Resolves when no call is running, and the statements of the failed ones have been ended. */

@@ -19,10 +19,10 @@ export async function expireDueLetters(
   const { database, lifecycle } = context
   const holdBoundId = time.idOfAge(boundedHoldMs)
   const request = { dueBy: textOfId(dueBy), holdBoundId: String(holdBoundId), limit }
-  for (let after: string | null = ''; after !== null && !lifecycle.isClosed;) {
+  for (let after: string | null = ''; after !== null && !lifecycle.stopsRetention;) {
     const page: AnswerOf<'due_letters'> = await database.ask('due_letters', { after, ...request })
     for (const { topic, source, limits } of page.topics) {
-      if (lifecycle.isClosed || topic !== letterTopicOf(source)) continue
+      if (lifecycle.stopsRetention || topic !== letterTopicOf(source)) continue
       const ages = limits?.ageMs === undefined ? undefined : time.boundsOfAge(limits.ageMs)
       await trimTopic(context, trims, topic, {
         lettersOf: source,

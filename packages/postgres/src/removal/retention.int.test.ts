@@ -20,6 +20,54 @@ describe.skipIf(!hasPostgres)('retention', () => {
   const openIdle = (clock: ManualClock, schema?: string) =>
     database.open({ clock, retentionIntervalMs: 1000 * dayMs, ...(schema && { schema }) })
 
+  test('closing applies it only after an append, and with an ordinary interval', async () => {
+    const idle = await openIdle(manualClock())
+    const { schema } = idle
+    await idle.setRetention('a', { count: 2 })
+    await idle.append('a', events(2500))
+    await (await database.open({ schema })).close()
+    const tool = await database.open({ schema, retentionIntervalMs: 2 * dayMs })
+    await tool.append('a', 'x')
+    await tool.close()
+    expect(await countOf(idle)).toBe(2501)
+    const script = await database.open({ schema })
+    await script.append('a', 'x')
+    await script.close()
+    expect(await countOf(idle)).toBe(2)
+  })
+
+  test('closing does not wait long for the lock of the log', async () => {
+    const log = await database.open()
+    await log.setRetention('a', { count: 2 })
+    await log.append('a', events(5))
+    const { schema } = log
+    const client = await database.pool.connect()
+    try {
+      await client.query(`begin; select "${schema}".lock_log()`)
+      const begunMs = performance.now()
+      await log.close()
+      expect(performance.now() - begunMs).toBeLessThan(10_000)
+    } finally {
+      await client.query('rollback')
+      client.release()
+    }
+  })
+
+  test('a step of a trim notices a first condition that comes after its search', async () => {
+    const log = await openIdle(manualClock())
+    const { schema } = log
+    await log.append('a', 'x')
+    const request = { topic: 'a', throughId: String(2n ** 62n), producerExpiryMs: dayMs }
+    const { rows } = await database.pool.query(`select "${schema}".prepare_trim($1) as it`, [
+      request,
+    ])
+    const match = { tags: ['paid'] }
+    await log.schedule('b', 'x', { key: 'k', delayMs: dayMs, unless: { in: 'a', match } })
+    await log.append('a', match)
+    await database.pool.query(`select "${schema}".apply_trim($1, $2)`, [request, rows[0].it])
+    expect([await countOf(log), await log.scheduled('b')]).toEqual([0, []])
+  })
+
   test('keeps the newest events by count, by bytes and by age, over several steps', async () => {
     const clock = manualClock()
     const log = await openIdle(clock)

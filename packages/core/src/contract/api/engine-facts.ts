@@ -13,6 +13,8 @@ export interface EngineFacts {
   readonly eventBytesMax: number
   /** Why the log takes no more writes until it is opened again. A log that recovers by itself lacks this. */
   failure?(): GoetheError | undefined
+  /** Runs retention as `close` does, but leaves the log open. Only an embedded log has this. */
+  applyRetention?(): Promise<void>
 }
 
 export function shareEngineFacts(facts: EngineFacts): void {

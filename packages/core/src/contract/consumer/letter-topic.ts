@@ -10,6 +10,7 @@ import { nameBytes } from '../arguments/names.js'
 import { originOf } from '../format/dead-letter-origin.js'
 import { isOwnTopic } from '../format/own-records.js'
 import { nameBytesMax } from '../limits.js'
+import { type StarLog, checkLookUp, literally } from '../read/star-topics.js'
 import { bytesOfText } from '../text/utf8.js'
 
 /** Somebody has lifted the retention, so the topic follows no source. */
@@ -31,14 +32,15 @@ export function letterTopicOf(topic: string): string {
 
 /** The topic that a call on dead letters means. `TOPIC` stands for `TOPIC/dead-letters`, unless it has dead letters itself. */
 export async function meantLetterTopic(
-  log: Pick<BasicLogApi, 'topics' | 'read'>,
+  log: StarLog & Pick<BasicLogApi, 'read'>,
   topic: string,
 ): Promise<string> {
   nameBytes('topic', topic)
+  await checkLookUp(log, topic, 'names')
   if (isLetterTopic(topic)) return topic
   const letters = letterTopicOf(topic)
   if ((await log.topics({ prefix: letters, limit: 1 }))[0] !== letters) return topic
-  const [last] = await log.read(topic, { reverse: true, limit: 1 }).toArray()
+  const [last] = await log.read(literally(topic), { reverse: true, limit: 1 }).toArray()
   return last !== undefined && originOf(last) !== undefined ? topic : letters
 }
 

@@ -1,7 +1,7 @@
 /**
  * The command line and the grants take 'order-*' for a prefix. The API takes it for one topic, so a call would find and
- * change nothing. It therefore rejects, unless that topic exists. So does a prefix that ends with '*', and a list of
- * several such names. A list of one name is not checked.
+ * change nothing. It therefore rejects if no topic has that name, but some topic fits it as a pattern. If all its names end
+ * with '*', a call that would wait or change something rejects in an empty log too. A list of one name is not checked.
  *
  * The log or client that the program calls makes the check. A list of one topic does not survive the wire, so a server
  * passes the topics of reads, cursors and holds through `literally`. So does all code that knows that it has a name.
@@ -9,6 +9,7 @@
 import type { BasicLogApi } from '../api/api.js'
 import type { EventReader, ReadTopics } from '../api/read-api.js'
 import { isOverSeveral } from '../arguments/cursor-topics.js'
+import { isLetterTopic, sourceOf } from '../arguments/letter-names.js'
 import { isTopicList } from '../arguments/position.js'
 import { GoetheError, isGoetheError } from '../errors.js'
 
@@ -17,9 +18,12 @@ export type StarLog = Pick<BasicLogApi, 'describe' | 'scheduled' | 'topics'>
 /** What else a call can take: a prefix or a list, only a prefix, or only a name. */
 type Accepted = 'lists' | 'prefixes' | 'names'
 
+/** So many topics with the pattern's beginning are compared with it. */
+const comparedTopicsMax = 1000
+
 /** The same topics, in a form that is not checked. */
 export function literally(topics: ReadTopics): ReadTopics {
-  return endsWithStar(topics) ? [topics] : topics
+  return hasStar(topics) ? [topics] : topics
 }
 
 /** Undefined unless the topics look like a pattern. */
@@ -28,7 +32,33 @@ export function starCheckOf(
   topics: ReadTopics,
   accepted: Accepted = 'lists',
 ): StarCheck | undefined {
-  return isPattern(topics) ? new StarCheck(log, topics, accepted) : undefined
+  return isPattern(topics)
+    ? new StarCheck(log, topics, accepted, isPlainPattern(topics))
+    : undefined
+}
+
+/**
+ * For a look-up or a condition, for which a missing topic is an ordinary case. It rejects only if some topic fits the
+ * pattern, and returns undefined unless the topics look like one.
+ */
+export function checkLookUp(
+  log: StarLog,
+  topics: ReadTopics | undefined,
+  accepted: Accepted = 'prefixes',
+): Promise<void> | undefined {
+  if (topics === undefined || !isPattern(topics)) return undefined
+  return new StarCheck(log, topics, accepted, false).run()
+}
+
+/** Checks the topics of a look-up while it runs. */
+export function withLookUpCheck<Result>(
+  log: StarLog,
+  topics: ReadTopics | undefined,
+  result: Promise<Result>,
+  accepted?: Accepted,
+): Promise<Result> {
+  const checking = checkLookUp(log, topics, accepted)
+  return checking ? Promise.all([result, checking]).then(([value]) => value) : result
 }
 
 /** Makes a call once its topics have passed the check. Most need none, and the call begins at once. */
@@ -80,10 +110,13 @@ export class StarCheck {
   readonly #log: StarLog
   readonly #topics: ReadTopics
   readonly #accepted: Accepted
+  /** True if the call rejects even if no topic fits the pattern. */
+  readonly #isStrict: boolean
   #hasPassed = false
   #running: Promise<void> | undefined
 
-  constructor(log: StarLog, topics: ReadTopics, accepted: Accepted) {
+  constructor(log: StarLog, topics: ReadTopics, accepted: Accepted, isStrict: boolean) {
+    this.#isStrict = isStrict
     this.#log = log
     this.#topics = topics
     this.#accepted = accepted
@@ -92,20 +125,42 @@ export class StarCheck {
   /** Rejects with GOETHE_TOPIC_NOT_FOUND. Returns undefined once the check has passed. */
   run(): Promise<void> | undefined {
     if (this.#hasPassed) return undefined
-    return (this.#running ??= this.#isMissing().then((isMissing) => {
+    return (this.#running ??= this.#findMistake().then((name) => {
       this.#running = undefined
-      if (isMissing) throw starError(this.#topics, this.#accepted)
+      if (name !== undefined)
+        throw starError(name, typeof this.#topics === 'string' ? this.#accepted : 'prefixes')
       this.#hasPassed = true
     }))
   }
 
-  /** False if the log cannot tell, as for a caller who may not read the topic. The call reports its own errors. */
-  async #isMissing(): Promise<boolean> {
+  /** Finds nothing if the log cannot tell, as for a caller who may not read the topic. The call reports its own errors. */
+  async #findMistake(): Promise<string | undefined> {
     const topics = this.#topics
-    if (typeof topics === 'string') return this.#lacks(topics)
-    if (isTopicList(topics))
-      return (await Promise.all(topics.map((topic) => this.#lacks(topic)))).every(Boolean)
-    return this.#log.topics({ prefix: topics.prefix, limit: 1 }).then(
+    const isPrefix = typeof topics !== 'string' && !isTopicList(topics)
+    const names = isPrefix ? [topics.prefix] : [topics].flat().filter(hasStar)
+    const lacking = await Promise.all(
+      names.map((name) => (isPrefix ? this.#lacksPrefix(name) : this.#lacks(name))),
+    )
+    if (this.#isStrict && lacking.every(Boolean)) return names[0]
+    for (const [at, name] of names.entries())
+      if (lacking[at] && (await this.#hasFitting(isPrefix ? `${name}*` : name))) return name
+    return undefined
+  }
+
+  async #hasFitting(pattern: string): Promise<boolean> {
+    // A topic that has a star in its name may have no dead letters yet.
+    if (isLetterTopic(pattern))
+      return (await this.#lacks(sourceOf(pattern))) && this.#hasFitting(sourceOf(pattern))
+    const parts = pattern.split('*')
+    return this.#log.topics({ prefix: parts[0]!, limit: comparedTopicsMax }).then(
+      // A program that has such names means its stars as they are.
+      (found) => found.some((name) => fits(name, parts)) && !found.some(hasStar),
+      () => false,
+    )
+  }
+
+  #lacksPrefix(prefix: string): Promise<boolean> {
+    return this.#log.topics({ prefix, limit: 1 }).then(
       (found) => found.length === 0,
       () => false,
     )
@@ -127,29 +182,44 @@ export class StarCheck {
   }
 }
 
-function endsWithStar(topics: ReadTopics): topics is string {
-  return typeof topics === 'string' && topics.endsWith('*') && !isOverSeveral(topics)
+function hasStar(topics: ReadTopics): topics is string {
+  return typeof topics === 'string' && topics.includes('*') && !isOverSeveral(topics)
 }
 
-function isPattern(topics: ReadTopics): boolean {
-  if (typeof topics === 'string') return endsWithStar(topics)
-  if (isTopicList(topics)) return topics.length > 1 && topics.every(endsWithStar)
-  return typeof topics?.prefix === 'string' && topics.prefix.endsWith('*')
+export function isPattern(topics: ReadTopics): boolean {
+  if (typeof topics === 'string') return hasStar(topics)
+  if (isTopicList(topics)) return topics.length > 1 && topics.some(hasStar)
+  return typeof topics?.prefix === 'string' && topics.prefix.includes('*')
+}
+
+function isPlainPattern(topics: ReadTopics): boolean {
+  const names =
+    typeof topics === 'string' || isTopicList(topics) ? [topics].flat() : [topics.prefix]
+  return names.every((name) => typeof name === 'string' && name.endsWith('*'))
+}
+
+/** Whether a name consists of these parts, with any text between them. It must begin with the first part. */
+function fits(name: string, parts: readonly string[]): boolean {
+  let end = 0
+  for (const part of parts.slice(0, -1)) {
+    const at = name.indexOf(part, end)
+    if (at < 0) return false
+    end = at + part.length
+  }
+  return name.slice(end).endsWith(parts.at(-1)!)
 }
 
 function withoutList(topics: ReadTopics): ReadTopics {
   return isTopicList(topics) && topics.length === 1 ? topics[0]! : topics
 }
 
-function starError(topics: ReadTopics, accepted: Accepted): GoetheError {
-  const topic =
-    typeof topics === 'string' ? topics : isTopicList(topics) ? topics[0]! : topics.prefix
-  const prefix = `{ prefix: '${topic.slice(0, -1)}' }`
+function starError(topic: string, accepted: Accepted): GoetheError {
+  const prefix = `{ prefix: '${topic.slice(0, topic.indexOf('*'))}' }`
   const remedy = {
     lists: `To select topics by their beginning, pass ${prefix}. If you mean a topic with this name, pass ['${topic}']`,
     prefixes: `To select topics by their beginning, pass ${prefix}`,
     names: `Make this call for each topic; topics(${prefix}) lists them`,
-  }[typeof topics === 'string' ? accepted : 'prefixes']
+  }[accepted]
   return new GoetheError(
     'GOETHE_TOPIC_NOT_FOUND',
     `There is no topic '${topic}', and a '*' in a name is no wildcard. ${remedy}`,

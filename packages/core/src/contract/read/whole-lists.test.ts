@@ -2,6 +2,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
 import { EventLog } from '../../level/event-log.js'
 import type { WaitingEvent } from '../api/waiting-event.js'
+import type { StarLog } from './star-topics.js'
 import { wholeScheduledList } from './whole-lists.js'
 
 const dayMs = 86_400_000
@@ -12,7 +13,7 @@ function listDuring(
   change: (page: number) => Promise<void>,
 ): Promise<WaitingEvent[]> {
   let pages = 0
-  return wholeScheduledList(undefined, async (options) => {
+  return wholeScheduledList({} as StarLog, '*', undefined, async (options) => {
     const page = await log.scheduled('a', { ...options, limit: 1 })
     await change(++pages)
     return page

@@ -1,14 +1,17 @@
 /**
  * A list without `limit` has all entries. Logs and clients fetch it in pages, so that each request stays small. Each
- * function takes the caller's options and a function that checks them and returns one page.
+ * function takes the caller's options and a function that checks them and returns one page. Only a whole
+ * list checks a name with a '*', because the log and the server pass real names when they ask for a page.
  */
 import type { CursorDescription, CursorsOptions } from '../api/cursor-api.js'
+import type { TopicSelector } from '../api/read-api.js'
 import type { ScheduledOptions } from '../api/schedule-api.js'
 import type { TopicsOptions } from '../api/topic-api.js'
 import type { WaitingEvent } from '../api/waiting-event.js'
 import { prefixCovers, prefixSelects } from '../arguments/letter-names.js'
 import { checkTopics } from '../arguments/topics-options.js'
 import { listPageDefault, waitingPageBytesMax } from '../limits.js'
+import { type StarLog, checkLookUp } from './star-topics.js'
 
 /**
  * Only an empty page is the certain end of the scheduled events, but a busy log adds some between any two requests. So
@@ -16,11 +19,15 @@ import { listPageDefault, waitingPageBytesMax } from '../limits.js'
  */
 const smallPagesMax = 8
 
-export function wholeTopicList(
+export async function wholeTopicList(
+  log: StarLog,
   options: TopicsOptions | undefined,
   pageOf: (options?: TopicsOptions) => Promise<string[]>,
 ): Promise<string[]> {
-  return wholeList(options, pageOf)
+  const topics = await wholeList(options, pageOf)
+  const { prefix, limit } = options ?? {}
+  if (topics.length === 0 && limit === undefined && prefix) await checkLookUp(log, { prefix })
+  return topics
 }
 
 /** For an engine, whose `pageOf` has every name with the prefix. It fills a page with the selected ones. */
@@ -48,11 +55,14 @@ export function wholeCursorList(
 
 /** An event that recurs or is replaced between two pages is listed once, at its later time. */
 export async function wholeScheduledList(
+  log: StarLog,
+  topics: TopicSelector,
   options: ScheduledOptions | undefined,
   pageOf: (options?: ScheduledOptions) => Promise<WaitingEvent[]>,
 ): Promise<WaitingEvent[]> {
   let page = await pageOf(options)
   if (options?.limit !== undefined || options?.key !== undefined) return page
+  if (page.length === 0) await checkLookUp(log, topics)
   const events = new Map<string, WaitingEvent>()
   for (let smallPages = 0; page.length > 0;) {
     for (const event of page) {

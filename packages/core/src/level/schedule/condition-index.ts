@@ -14,12 +14,11 @@ import { nameOfKey, waitingRange } from '../store/waiting-entries.js'
 /** After so many new entries, and as many as it was built with, the index is dropped with its outdated ones. */
 const growthMin = 10_000
 
-/** The condition of a one-time event. A recurring one has none here, because each occurrence asks anew. */
 export function conditionOf(
   topic: string,
-  { unless, recurrence }: Pick<WaitingContent, 'unless' | 'recurrence'>,
+  { unless }: Pick<WaitingContent, 'unless'>,
 ): CheckedConflict | undefined {
-  return unless === undefined || recurrence !== undefined ? undefined : checkConflict(topic, unless)
+  return unless && checkConflict(topic, unless)
 }
 
 export class ConditionIndex {
@@ -34,7 +33,7 @@ export class ConditionIndex {
   }
 
   /** Call this when a commit plans to store a scheduled event. */
-  note(topic: string, event: Pick<WaitingContent, 'unless' | 'recurrence'>): void {
+  note(topic: string, event: Pick<WaitingContent, 'unless'>): void {
     const entries = this.#entries
     if (entries === undefined) return
     entries.add(topic, conditionOf(topic, event))

@@ -18,6 +18,7 @@ import { eraseFormerWaiting, hasWaiting, removeWaitingOf } from '../erasure/wait
 import { firstReplayHold, holderOf } from '../trim-holds.js'
 import type { EventCopies } from './event-copies.js'
 import { letterHolderOf } from './letter-expiry.js'
+import { dropPrevented } from './prevented-events.js'
 import { TopicRemains } from './topic-remains.js'
 import type { RemovalContext } from './trim-queue.js'
 
@@ -54,6 +55,8 @@ async function tryToDelete(
   const replay = copies && (await firstReplayHold(context, topic))
   if (replay !== undefined) throw hasOpenReplays(topic, replay.consumer)
   if (ifUnused) await assertUnused(context, topic)
+  // An export has the scheduled events that its source has kept.
+  if (copies) await dropPrevented(context, topic, lastId, 'edit')
 
   const keptId = expected === undefined ? undefined : lastId
   const order = { topic, throughId: lastId, effect: 'edit', mayGoOn } as const

@@ -1,9 +1,9 @@
 /**
- * The `unless` of a scheduled event would not find an event that a trim has removed. So before a trim, the log drops the
- * one-time events whose condition reads the topic and already finds an event. It would skip them at their time anyway.
+ * The `unless` of a scheduled event would not find an event that a trim or a deletion has removed. So the log first drops
+ * the scheduled events whose condition finds one of those. It would skip each of their occurrences anyway.
  */
 import type { CheckedConflict } from '../../../contract/append/append-part.js'
-import { selects, topicsArgument } from '../../../contract/arguments/position.js'
+import { checkReadTopics, selects, topicsArgument } from '../../../contract/arguments/position.js'
 import { waitingName } from '../../../contract/arguments/waiting-position.js'
 import { isGoetheError } from '../../../contract/errors.js'
 import { decodeWaiting } from '../../../contract/format/waiting-record.js'
@@ -21,7 +21,7 @@ import {
 import type { TrimContext } from '../trim-context.js'
 import { hasEventThrough } from '../trim-holds.js'
 
-/** Call this before a trim removes the events of a topic up to an id. `effect` is that of the trim. */
+/** Call this before a trim or a deletion removes the events of a topic up to an id. `effect` is that of the trim. */
 export async function dropPrevented(
   context: TrimContext,
   topic: string,
@@ -41,11 +41,9 @@ export async function dropPrevented(
         const record = decoded(() => decodeWaiting(entry[1]))
         const condition = record instanceof Error ? undefined : conditionOf(asking, record)
         if (condition === undefined || condition.after >= throughId) continue
-        if (
-          selects(topicsArgument(condition.selector), topic) &&
-          (await findsEvent(context, condition))
-        )
-          prevented.push(entry)
+        if (!selects(topicsArgument(condition.selector), topic)) continue
+        const inTopic: CheckedConflict = { ...condition, selector: checkReadTopics(topic) }
+        if (await findsEvent(context, inTopic, throughId)) prevented.push(entry)
       }
       if (prevented.length > 0) await drop(context, prevented, effect)
     }
@@ -55,9 +53,11 @@ export async function dropPrevented(
 async function findsEvent(
   { findConflict }: TrimContext,
   condition: CheckedConflict,
+  throughId: bigint,
 ): Promise<boolean> {
   try {
-    return (await findConflict(condition)) !== undefined
+    const first = await findConflict(condition)
+    return first !== undefined && first.id <= throughId
   } catch (error) {
     // Damage must not prevent the trim that removes it.
     if (isGoetheError(error, 'GOETHE_CORRUPT')) return false

@@ -5,6 +5,7 @@ import { storedBlocks } from '../../../../tests-support/stored-blocks.js'
 import { EventLog } from '../../event-log.js'
 import { views } from '../../store/database.js'
 import { appendId, keyspaces } from '../../store/keyspace.js'
+import { TrimQueue } from './trim-queue.js'
 
 /** Ten blocks of ten bytes each. */
 async function filledLog(database = new MemoryLevel()): Promise<EventLog> {
@@ -53,4 +54,33 @@ it('a holding cursor with a query keeps a damaged event that it may want', async
   await database.put(appendId(keyspaces('').events.topicPrefix('orders'), lastId), bytes)
   await using log = await EventLog.open(database)
   expect(await log.trim('orders', { before: 4 })).toMatchObject({ count: 0, heldBy: 'mailer' })
+})
+
+it.each([
+  ['a future id', (lastId: bigint) => lastId + 10_000_000_000n],
+  ['the end', () => 'end' as const],
+  ['the next sequence', () => 11],
+])('a trim before %s keeps an event that arrives after its searches', async (_, beforeOf) => {
+  await using log = await filledLog()
+  const paid = { tags: ['paid'] }
+  await log.schedule('mails', 'x', {
+    key: 'a',
+    delayMs: 1e8,
+    unless: { in: 'orders', match: paid },
+  })
+  const spy = vi.spyOn(TrimQueue.prototype, 'run')
+  spy.mockImplementationOnce(async function (this: TrimQueue, order) {
+    spy.mockRestore()
+    await log.append('orders', paid)
+    return this.run(order)
+  })
+  const before = beforeOf(log.status().lastId)
+  expect(await log.trim('orders', { before })).toMatchObject({ count: 10 })
+  expect(await log.describe('orders')).toMatchObject({ count: 1 })
+})
+
+it('closing waits for a trim in flight', async () => {
+  const log = await filledLog()
+  const [result] = await Promise.all([log.trim('orders', { before: 'end' }), log.close()])
+  expect(result).toMatchObject({ count: 10 })
 })

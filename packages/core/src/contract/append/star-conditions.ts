@@ -1,0 +1,70 @@
+/**
+ * Checks the names with a '*' in the conditions of appends and scheduled events; see `star-topics.ts`. The check has to ask
+ * the log, so later appends wait behind it and keep their order. The engines make it, also for the clients of a server.
+ */
+import type { AppendConditions } from '../api/append-api.js'
+import type { ReadTopics } from '../api/read-api.js'
+import { type StarLog, checkLookUp, isPattern } from '../read/star-topics.js'
+
+const none: readonly ReadTopics[] = []
+
+export class StarConditions {
+  readonly #log: StarLog
+  /** Settles when the last waiting append has begun, or has been refused. */
+  #last: Promise<unknown> | undefined
+
+  constructor(log: StarLog) {
+    this.#log = log
+  }
+
+  /** The topics that `inTurn` must check, or undefined if the append can begin at once. */
+  ofAppend(
+    topic: string,
+    options: AppendConditions | undefined,
+  ): readonly ReadTopics[] | undefined {
+    const patterns = patternsOf(topic, options)
+    return patterns.length > 0 || this.#last !== undefined ? patterns : undefined
+  }
+
+  /** As `ofAppend`, for `appendAll`. */
+  ofEntries(
+    entries: readonly (AppendConditions & { topic: string })[],
+  ): readonly ReadTopics[] | undefined {
+    const patterns = Array.isArray(entries)
+      ? entries.flatMap((entry) => patternsOf(entry?.topic, entry))
+      : none
+    return patterns.length > 0 || this.#last !== undefined ? patterns : undefined
+  }
+
+  async inTurn<Result>(
+    patterns: readonly ReadTopics[],
+    append: () => Promise<Result>,
+  ): Promise<Result> {
+    const checks = patterns.map(async (topics) => checkLookUp(this.#log, topics))
+    const turn = Promise.withResolvers<void>()
+    const ready = Promise.allSettled([this.#last, ...checks])
+    this.#last = turn.promise
+    try {
+      await ready
+      await Promise.all(checks)
+      // The next append waits only for the beginning of this one.
+      return append()
+    } finally {
+      if (this.#last === turn.promise) this.#last = undefined
+      turn.resolve()
+    }
+  }
+}
+
+/** The arguments have not been checked yet. */
+function patternsOf(topic: string, options: AppendConditions | undefined): readonly ReadTopics[] {
+  const { unless, schedule } = options ?? {}
+  if (unless?.in === undefined && schedule === undefined) return none
+  // A program that appends to a name with a star means its stars as they are.
+  if (isPattern(topic)) return none
+  const conditions = [
+    unless,
+    ...(Array.isArray(schedule) ? schedule.map((one) => one?.unless) : []),
+  ]
+  return conditions.flatMap((one) => (one?.in !== undefined && isPattern(one.in) ? [one.in] : []))
+}
