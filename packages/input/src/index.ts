@@ -13,10 +13,13 @@ export type { BadRow, InputRecord, WrittenTable } from './records/input-record.j
 export { type InputOptions, recordsOf } from './input-records.js'
 export { openInput, unreadable } from './bytes/input.js'
 export { lastIdOf } from './appending/last-id.js'
-export { repeatedHourRules } from './times/local-times.js'
+export {
+  RepeatedHourError,
+  repeatedHourMeanings,
+  repeatedHourRules,
+} from './times/repeated-hour.js'
 export { type InputEvent, eventToAppend } from './events/new-event.js'
 export { RepeatedRowError } from './resuming/repeated-rows.js'
 export { TrimmedRowError, mayHaveBegunWith } from './resuming/trimmed-rows.js'
 export { shellWord } from './shell-word.js'
 export { bytesEncoding } from './bytes/utf8-text.js'
-export { hourNs, isHourlyStep, isJitter } from './times/time-steps.js'

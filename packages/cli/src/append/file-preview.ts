@@ -6,6 +6,7 @@ import {
   type EventParser,
   InputError,
   type InputEvent,
+  RepeatedHourError,
   mayHaveBegunWith,
   openInput,
   recordsOf,
@@ -24,7 +25,7 @@ interface Source {
 /** So many changes of the time show the direction. */
 const stepsMax = 1000
 
-/** Returns the files to store oldest first. Throws for a file whose times in the repeated hour need an option. */
+/** Returns the files to store oldest first. */
 export async function backwardFilesOf(
   shell: Shell,
   source: Source,
@@ -33,14 +34,19 @@ export async function backwardFilesOf(
   const { files, options } = source
   const backward = new Set<string>()
   if (options.timeField === undefined) return backward
-  let previous: TimeDirection | undefined
+  // An hour more or less does not change the direction.
+  const anyRule = options.timeZone === undefined ? {} : ({ repeatedHour: 'earlier' } as const)
   for (const file of files) {
-    if (await isPipe(file)) {
-      previous = undefined
-      continue
-    }
-    const { direction, first } = await preview(shell, file, source, previous)
-    if (!direction.isEmpty) previous = direction
+    if (await isPipe(file)) continue
+    const direction = new TimeDirection()
+    let first: InputEvent | undefined
+    await preview(shell, file, source.parser.forPreview(anyRule), options, {
+      add: (event) => {
+        first ??= event
+        direction.add(event.time!)
+      },
+      isDone: () => direction.steps >= stepsMax,
+    })
     if (!direction.isNewestFirst) continue
     if (options.skip) throw skipError(file)
     if (!(await continuesBackwards(log, first!, options))) backward.add(file)
@@ -48,21 +54,44 @@ export async function backwardFilesOf(
   return backward
 }
 
+/** Throws for a file with a time that the clocks show twice, unless the options tell which instant it means. */
+export async function checkRepeatedHours(
+  shell: Shell,
+  { files, parser: own, options }: Source,
+  backward: ReadonlySet<string>,
+): Promise<void> {
+  if (options.repeatedHour === 'earlier' || options.repeatedHour === 'later') return
+  const parser = own.forPreview()
+  const hour = parser.repeatedHour
+  if (hour === undefined) return
+  for (const file of files) {
+    if (await isPipe(file)) {
+      hour.turn(false)
+      continue
+    }
+    if (backward.has(file)) hour.turn(true)
+    await preview(shell, file, parser, options, { title: `Checking the times of ${file}` })
+    if (backward.has(file)) hour.turn(false)
+  }
+  hour.endHour()
+}
+
 async function preview(
   shell: Shell,
   file: string,
-  { parser: own, options }: Source,
-  previous: TimeDirection | undefined,
-): Promise<{ direction: TimeDirection; first: InputEvent | undefined }> {
-  const parser = own.forPreview()
-  const checksHour = options.timeZone !== undefined && (options.repeatedHour ?? 'order') === 'order'
-  const direction = new TimeDirection(options)
-  let first: InputEvent | undefined
+  parser: EventParser,
+  options: EventOptions,
+  {
+    title,
+    add,
+    isDone,
+  }: { title?: string; add?: (event: InputEvent) => void; isDone?: () => boolean },
+): Promise<void> {
   /** How many more rows are bad than good. */
   let badLead = 0
   const written = {
     ...options,
-    needsJson: true,
+    needsJson: parser.needsJson,
     namedColumn: parser.namedColumn,
     skipsLabels: true,
     recordBytesMax: parser.storesWholeRecords ? async () => eventBytesMaxDefault : undefined,
@@ -71,34 +100,32 @@ async function preview(
   let progress: Progress | undefined
   try {
     const input = await openInput(file, shell)
-    const title = `Checking the times of ${file}`
-    if (checksHour) progress = new Progress(shell, { title, unit: 'bytes', total: input.sizeBytes })
+    if (title !== undefined)
+      progress = new Progress(shell, { title, unit: 'bytes', total: input.sizeBytes })
     for await (const records of recordsOf(input, written, async () => {})) {
       for (const record of records) {
         try {
           const event = parser.parse(record)
-          first ??= event
-          direction.add(event.time!, parser.hasDoubtfulTime, record.place)
+          add?.(event)
           badLead--
         } catch (error) {
-          if (!(error instanceof InputError) || error.concernsAllRows) throw error
+          if (!isForLater(error) || error.concernsAllRows) throw error
           badLead++
         }
       }
       progress?.update(input.bytesRead)
-      if (badLead > stepsMax || (!checksHour && direction.steps >= stepsMax)) break
+      if (badLead > stepsMax || isDone?.()) break
     }
   } catch (error) {
-    // The real reading reports it in its place.
-    if (!(error instanceof InputError)) throw error
+    if (!isForLater(error)) throw error
   } finally {
     progress?.stop()
   }
-  if (checksHour) {
-    direction.checkAfter(previous)
-    direction.checkRepeatedHour()
-  }
-  return { direction, first }
+}
+
+/** The real reading reports such an error in its place. */
+function isForLater(error: unknown): error is InputError {
+  return error instanceof InputError && !(error instanceof RepeatedHourError)
 }
 
 /**

@@ -10,13 +10,13 @@ import {
   type InputEvent,
   type InputRecord,
   RefusedRowError,
+  RepeatedHourError,
   openInput,
   recordsOf,
 } from '@goethe/input'
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
-import { backwardFilesOf } from './file-preview.js'
-import { isPipe } from './is-pipe.js'
+import { backwardFilesOf, checkRepeatedHours } from './file-preview.js'
 import { type LeftOutRows, checkLeftOut } from './left-out-rows.js'
 import { checkPayloadSize } from './refused-rows.js'
 import { joinedRowsAdvice, largeValueAdvice, skipAdvice, withAdvice } from './row-advice.js'
@@ -60,8 +60,8 @@ export interface EventSink {
 interface Reading extends EventSource {
   /** Whether the files so far have had a record. */
   hasRecords: boolean
-  /** The times of the last input that had any. */
-  previous?: TimeDirection
+  /** The rows whose instants hold only if a later row shows the order of their repeated hour. */
+  readonly waiting: { event: InputEvent; place: string }[]
   /** The limit of the log, once a file has needed it. */
   eventBytesMax?: Promise<number> | undefined
 }
@@ -75,14 +75,16 @@ export async function readEvents(
 ): Promise<void> {
   try {
     const { files, options } = source
-    const reading = { ...source, hasRecords: false }
+    const reading = { ...source, hasRecords: false, waiting: [] }
     if (options.sort) await readSorted(shell, reading, sink)
     else {
       const backward = await backwardFilesOf(shell, source, sink.log)
+      await checkRepeatedHours(shell, source, backward)
       for (const file of files) {
         if (backward.has(file)) await readBackwards(shell, file, reading, sink)
         else await readFile(shell, file, reading, sink, options.skip)
       }
+      source.parser.repeatedHour?.endHour()
     }
     sink.leftOut?.end()
   } catch (error) {
@@ -101,7 +103,7 @@ async function readFile(
   sink: EventSink,
   skip = 0,
 ): Promise<void> {
-  const { parser, options } = reading
+  const { parser, options, waiting } = reading
   const input = await openInput(file, shell)
   const { name, sizeBytes: total } = input
   const progress =
@@ -111,8 +113,8 @@ async function readFile(
   const { log, leftOut } = sink
   let seen = 0
   let skipped = 0
-  const direction = new TimeDirection(options)
-  const isUnchecked = !options.sort && options.timeZone !== undefined && (await isPipe(file))
+  const direction = new TimeDirection()
+  let announced: unknown
   // Where a bad row does not end the reading, the reader passes on long lines, and `eventOf` refuses them unparsed.
   const goesOn = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
   const limitOf = async (): Promise<number> =>
@@ -132,15 +134,15 @@ async function readFile(
     onLargeValue: goesOn ? onLargeValue : undefined,
     onBadRow: (error: InputError, row: BadRow) => passUnreadableRow(sink, error, row),
   }
-  const follow = (event: InputEvent | undefined, { place }: InputRecord): void => {
-    if (event?.time !== undefined) direction.add(event.time, parser.hasDoubtfulTime, place)
+  const follow = (event: InputEvent | undefined): void => {
+    if (event?.time !== undefined) direction.add(event.time)
   }
   const eventOf = (record: InputRecord): InputEvent | undefined => {
     try {
       checkPayloadSize(record, payloadBytesMax)
       const event = parser.parse(record)
       leftOut?.check(event, record.place)
-      follow(event, record)
+      follow(event)
       return event
     } catch (error) {
       passUnreadableRow(sink, error, record)
@@ -153,7 +155,7 @@ async function readFile(
       if (options.leftOut !== undefined) return
       sink.onSkippedBadRow?.()
     }
-    if (!leftOut && options.timeZone !== undefined) follow(parseSkipped(parser, record), record)
+    if (!leftOut && options.timeZone !== undefined) follow(parseSkipped(parser, record))
     if (++skipped === skip) checkLeftOut(options.leftOut, leftOut)
   }
   try {
@@ -165,9 +167,13 @@ async function readFile(
           continue
         }
         const event = eventOf(record)
+        if (parser.repeatedHour?.awaitsOrder) {
+          if (event !== undefined) waiting.push({ event, place: record.place })
+          continue
+        }
+        if (waiting.length > 0)
+          for (const row of waiting.splice(0)) await passEvent(sink, row.event, row.place)
         if (event === undefined) continue
-        if (!options.sort) direction.checkAfter(reading.previous)
-        if (isUnchecked) direction.checkLastRow()
         try {
           const adding = sink.add(event, record.place)
           if (adding !== undefined) await adding
@@ -177,16 +183,20 @@ async function readFile(
       }
       progress?.update(input.bytesRead)
       sink.onPause?.({ isPipe: total === undefined })
+      const [held] = waiting
+      if (total === undefined && held !== undefined && held !== announced) {
+        announced = held
+        await shell.notes.line(
+          `${held.place} waits for a row with another time, which shows the order of the repeated hour`,
+        )
+      }
     }
     reading.hasRecords ||= seen > 0
-    if (!direction.isEmpty) reading.previous = direction
     if (skipped < skip) checkLeftOut(options.leftOut, leftOut)
   } finally {
     progress?.stop()
   }
-  // A sort has stored nothing yet.
-  if (options.sort) direction.checkRepeatedHour()
-  await shell.notes.lines(direction.notesOn(nameOfInput(file)))
+  await shell.notes.lines(direction.notesOn(nameOfInput(file), options))
 }
 
 async function readBackwards(
@@ -198,11 +208,10 @@ async function readBackwards(
   await shell.notes.line(`${file} has its newest row first, so the command begins at its end`)
   sink.onNewestFirst?.()
   const options = { ...reading.options, sort: true, newestFirst: true }
-  reading.parser.turn(true)
+  reading.parser.repeatedHour?.turn(true)
   await readSorted(shell, { ...reading, files: [file], options }, sink)
-  reading.parser.turn(false)
+  reading.parser.repeatedHour?.turn(false)
   reading.hasRecords = true
-  delete reading.previous
 }
 
 /** A time in the repeated hour depends on the rows above it, also on skipped ones. Those may be bad rows. */
@@ -227,12 +236,13 @@ async function readSorted(shell: Shell, source: Reading, sink: EventSink): Promi
         add: (event, place) => sorter.add(event, place),
       })
     }
+    source.parser.repeatedHour?.endHour()
     checkLeftOut(source.options.leftOut, sink.leftOut)
     const title = sink.title ?? 'Appending'
     progress = new Progress(shell, { title, unit: 'events', total: sorter.count })
     let seen = 0
     for await (const { event, place } of sorter.sorted(shell.signal)) {
-      if (++seen > skip) await passSorted(sink, event, place)
+      if (++seen > skip) await passEvent(sink, event, place)
       if (seen % eventsPerUpdate === 0) progress.update(seen)
     }
   } finally {
@@ -241,7 +251,7 @@ async function readSorted(shell: Shell, source: Reading, sink: EventSink): Promi
   }
 }
 
-async function passSorted(sink: EventSink, event: InputEvent, place: string): Promise<void> {
+async function passEvent(sink: EventSink, event: InputEvent, place: string): Promise<void> {
   try {
     await sink.add(event, place)
   } catch (error) {
@@ -270,6 +280,7 @@ function passBadRow({ onBadRow }: EventSink, error: unknown): void {
 }
 
 function isOfOneRow(error: unknown): error is InputError {
+  if (error instanceof RepeatedHourError) return false
   // The log refuses a row only after later ones were read.
   return (
     error instanceof InputError && !error.concernsAllRows && !(error instanceof RefusedRowError)

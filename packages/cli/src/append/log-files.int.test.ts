@@ -95,21 +95,18 @@ describe('the repeated hour', () => {
 
   test('the error names the option with which the import continues', async () => {
     expect((await load(halfHours)).stderr).toMatch(
-      /goethe: Line 5 .*\n.*Pass --repeated-hour order if .*--repeated-hour earlier\n$/,
+      /goethe: Line 3 .*\n.*\n +--repeated-hour order .*\n.*series .*\n.*earlier .*\n.*later .*\n.*0\.14/,
     )
     await load(halfHours, '--resume --repeated-hour order')
     expect(await clocks()).toBe(halfHoursInUtc)
   })
 
-  test('an input that is not sorted, or that is sorted first, gets the earlier instants', async () => {
-    expect(await load(night('03:00 01:30 02:30 02:00'))).toMatchObject({ code: 0 })
-    expect(await load(night('02:40 02:10'), '--sort')).toMatchObject({ code: 0 })
-    expect(await clocks()).toBe('02:00 23:30 00:30 00:00 00:10 00:40')
-  })
-
   test.for([
     ['order', '02:10 02:10 02:05 02:05', '00:10 00:10 01:05 01:05'],
-    ['order', '02:40+02:00 02:10', '00:40 01:10'],
+    ['order', '02:40+02:00 02:10 02:10', '00:40 01:10 01:10'],
+    ['order', '01:00 02:10 03:00', '23:00 00:10 02:00'],
+    ['earlier', '03:00 01:30 02:30 02:00', '02:00 23:30 00:30 00:00'],
+    ['later', '02:00 02:30 03:00', '01:00 01:30 02:00'],
     ['series', '01:00 02:00 02:00 03:00', '23:00 00:00 01:00 02:00'],
     ['order --newest-first', '03:00 02:10 02:40 01:50', '23:50 00:40 01:10 02:00'],
     ['series --newest-first', '02:00 02:00', '00:00 01:00'],

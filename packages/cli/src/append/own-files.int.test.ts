@@ -38,7 +38,7 @@ function testOnEachLog(): void {
     async (command) => {
       const statement =
         'Account;"17\nday;x;x\n27.10.24;2:30;rent\n27.10.24;2:30;salary\n1.7.24;0:30;books\n'
-      const line = `${command} bank --skip-lines 2 --columns day,clock,text --data-field text --time-field day,clock --time-zone Europe/Berlin --newest-first`
+      const line = `${command} bank --skip-lines 2 --columns day,clock,text --data-field text --time-field day,clock --time-zone Europe/Berlin --newest-first --repeated-hour earlier`
       const run = (...more: string[]) =>
         goethe(line, statement, '--time-format', '%d.%m.%y %H:%M', ...more)
       const [earliest, latest] = ['2024-06-30T22:30:00.000Z', '2024-10-27T00:30:00.000Z']

@@ -144,88 +144,68 @@ describe('a file with its newest row first', () => {
   })
 })
 
-test.for([
-  [
-    '03:00 02:30 02:00 02:30 02:00 01:30',
-    'order --newest-first',
-    '23:30 00:00 00:30 01:00 01:30 02:00',
-  ],
-  ['01:30 02:30 02:00 03:00', 'order', '23:30 00:30 01:00 02:00'],
-  ['01:00 02:00 02:00 03:00', 'series', '23:00 00:00 01:00 02:00'],
-  ['00:00 01:00 01:00 02:00 02:00', 'series', '22:00 23:00 23:00 00:00 01:00'],
-  ['01:00:02 02:00:01 02:00:01', 'series', '23:00 00:00 01:00'],
-  ['01:00:01 02:00:02 02:00:01', 'order', '23:00 00:00 01:00'],
-  ['02:00 02:00 03:00', 'series', '00:00 01:00 02:00'],
-  ['03:00 02:00 02:00 01:00', 'series --newest-first', '23:00 00:00 01:00 02:00'],
-] as const)(
-  'a file with the times %s is refused until it has a rule',
-  async ([clocks, rule, instants]) => {
-    const rows = ['at,n', ...clocks.split(' ').map((clock) => `2024-10-27 ${clock},1`)]
-    const zone = '--time-zone Europe/Berlin'
-    for (const more of ['', '--sort'])
-      expect((await load(rows, `${zone} ${more}`)).stderr).toContain(`--repeated-hour ${rule} if`)
-    expect(await load(rows, `${zone} --repeated-hour earlier --dry-run`)).toMatchObject({ code: 0 })
-    await load(rows, `${zone} --repeated-hour ${rule.split(' ')[0]}`)
-    expect((await stored('time')).map((time) => time.slice(11, 16)).join(' ')).toBe(instants)
-  },
-)
-
-test.for([
-  ['01:00 02:00 02:00 03:00', '23:00 00:00'],
-  ['01:30 02:00 02:30 02:00', '23:30 00:00 00:30'],
-  ['03:00 02:30 02:00 02:30', ''],
-] as const)('a pipe with %s stops before the second pass', async ([clocks, instants]) => {
-  const input = ['at,n', ...clocks.split(' ').map((clock) => `2024-10-27 ${clock},1`)].join('\n')
-  const line = 'append a --format csv --time-field at --time-zone Europe/Berlin'
-  const { stderr } = await goethe(wordsOf(line), input)
-  expect(stderr).toContain('Pass --repeated-hour')
-  if (instants !== '')
-    expect(await runGoethe(printedCommand(stderr)!, { input })).toMatchObject({ code: 1 })
-  expect((await stored('time')).map((time) => time.slice(11, 16)).join(' ')).toBe(instants)
-})
-
 describe('the repeated hour', () => {
   const zone = '--time-zone Europe/Berlin'
   const night = (clocks: string, day = '2024-10-27'): string[] =>
     clocks.split(' ').map((clock) => `${day} ${clock},1`)
+  const table = (clocks: string): string[] => ['at,n', ...night(clocks)]
   const instants = async () => (await stored('time')).map((time) => time.slice(11, 16)).join(' ')
 
   test.for([
-    ['01:31 01:47 02:12 02:12 03:20', '', '23:31 23:47 00:12 00:12 02:20'],
-    ['01:55:00 02:03:21 02:03:20 02:31:00', '', '23:55 00:03 00:03 00:31'],
-    ['01:55:00 02:03:21 02:03:20 02:31:00 02:04:00', 'order', '23:55 00:03 00:03 00:31 01:04'],
+    [
+      '03:30 03:00 02:30 02:00 02:30 02:00 01:30',
+      'order',
+      '23:30 00:00 00:30 01:00 01:30 02:00 02:30',
+    ],
+    ['01:30 02:30 02:00 03:00', 'order', '23:30 00:30 01:00 02:00'],
     ['01:00 02:00 02:00 02:40 02:05', 'order', '23:00 00:00 00:00 00:40 01:05'],
-  ] as const)('does not stop a file or a pipe with %s %s', async ([clocks, rule, expected]) => {
-    const rows = ['at,n', ...night(clocks)]
-    const more = `${zone} ${rule && `--repeated-hour ${rule}`}`
-    await load(rows, more)
-    await goethe(wordsOf(`append a --format csv --time-field at ${more}`), rows.join('\n'))
-    expect(await instants()).toBe(`${expected} ${expected}`)
-  })
-
-  test('may have its second pass in the next file', async () => {
-    const first = await fileOf(['at,n', ...night('01:40 02:52')])
-    const rows = ['at,n', ...night('02:07 03:11')]
-    const second = await fileOf(rows, 'b.csv')
-    const run = (next: string, more = '') =>
-      goethe(
-        [
-          'import',
-          first,
-          next,
-          ...wordsOf(`--topic a --format csv --time-field at ${zone} ${more}`),
-        ],
-        rows.join('\n'),
+    ['01:00 02:00 02:00 03:00', 'series', '23:00 00:00 01:00 02:00'],
+    ['03:00 02:00 02:00 01:00', 'series', '23:00 00:00 01:00 02:00'],
+    ['01:47 02:12 02:12 03:20', 'earlier', '23:47 00:12 00:12 02:20'],
+    ['02:00 02:30 03:00', 'later', '01:00 01:30 02:00'],
+  ] as const)('a file with %s is refused until it has a rule', async ([clocks, rule, expected]) => {
+    for (const more of ['', '--sort', '--skip-bad-rows'])
+      expect((await load(table(clocks), `${zone} ${more}`)).stderr).toContain(
+        `--repeated-hour ${rule} `,
       )
-    for (const { stderr } of [await run(second), await run('-', '--dry-run')])
-      expect(stderr).toContain('Pass --repeated-hour order if')
-    await run(second, '--repeated-hour order')
-    expect(await instants()).toBe('23:40 00:52 01:07 02:11')
+    await load(table(clocks), `${zone} --repeated-hour ${rule}`)
+    expect(await instants()).toBe(expected)
   })
 
-  test('needs series for hourly rows, also if those of a later year have an order', async () => {
-    const rows = [...night('01:00 02:00 02:00', '2023-10-29'), ...night('02:00 02:30 02:00')]
-    const { stderr } = await load(['at,n', ...rows], `${zone} --repeated-hour order`)
-    expect(stderr).toContain('Pass --repeated-hour series if')
+  test.for([
+    ['', '23:00'],
+    ['--repeated-hour order', '23:00 00:00'],
+  ] as const)(
+    'a pipe of hourly rows with %j stops, and continues as a series',
+    async ([more, before]) => {
+      const input = table('01:00 02:00 02:00 03:00').join('\n')
+      const line = `append a --format csv --time-field at ${zone} ${more}`
+      const { stderr } = await goethe(wordsOf(line), input)
+      expect(stderr).toContain('--repeated-hour series ')
+      expect(await instants()).toBe(before)
+      await runGoethe([...printedCommand(stderr)!, '--repeated-hour', 'series'], { input })
+      expect(await instants()).toBe('23:00 00:00 01:00 02:00')
+    },
+  )
+
+  test.for(['', '--sort'])('may have its second pass in the next file %s', async (more) => {
+    const files = [
+      await fileOf(table('01:40 02:52 02:52')),
+      await fileOf(table('02:07 03:11'), 'b.csv'),
+    ]
+    const words = ['import', ...files, ...wordsOf(`--topic a --time-field at ${zone} ${more}`)]
+    expect((await goethe(words)).stderr).toContain('--repeated-hour order ')
+    await goethe([...words, '--repeated-hour', 'order'])
+    expect(await instants()).toBe('23:40 00:52 00:52 01:07 02:11')
   })
+
+  test.for([[[]], [night('02:00 02:30 02:00')]])(
+    'order refuses a file whose rows of one hour have one time (%#)',
+    async ([later]) => {
+      const rows = ['at,n', ...night('01:00 02:00 02:00', '2023-10-29'), ...later!]
+      const { stderr } = await load(rows, `${zone} --repeated-hour order`)
+      expect(stderr).toMatch(/Line 4 .* no order\n.*\n.*hour series .*\n.*hour earlier /)
+      expect(await instants()).toBe('')
+    },
+  )
 })

@@ -1,5 +1,5 @@
 /** The options that say how the times of an input are written and ordered. */
-import { repeatedHourRules } from '@goethe/input'
+import { repeatedHourMeanings, repeatedHourRules } from '@goethe/input'
 import { type Command, Option } from 'commander'
 
 /** Adds these options to a command that appends. */
@@ -36,11 +36,8 @@ export const timeHelp = `A time is a date such as 2022-03-24 18:30, or a UNIX ti
   %F is %Y-%m-%d, and %T is %H:%M:%S
   for numbers: unix-s, unix-ms, unix-us, unix-ns, filetime (Windows) or ticks (.NET)
 Leading zeros are optional between separators. With --time-zone, a time that the clocks skip moves
-ahead. A time that they show twice means the earlier instant, but a file with both passes of that hour
-needs --repeated-hour:
-  order    the second pass of the hour begins where the time goes back; rows may share a time
-  series   it also begins where a time repeats; for one row per topic and time, as in hourly readings
-  earlier  each such time means the earlier instant
+ahead. A time that they show twice is refused, unless --repeated-hour says which instant it means:
+${repeatedHourRules.map((rule) => `  ${rule.padEnd(7)}  ${repeatedHourMeanings[rule]}`).join('\n')}
 
 Consumers get the events in the order of the input. But a file with its newest row first is stored
 oldest first, unless it comes through a pipe. With --sort, the command first reads the whole input, and

@@ -12,7 +12,7 @@ import { exportedRecordParser, noteOfWrittenEvent, writtenEventParser } from './
 import { InputError } from '../input-error.js'
 import { checkJsonDepth } from '../json/json-depth.js'
 import type { NamedColumn } from '../tables/named-header.js'
-import { repeatedHourRules } from '../times/local-times.js'
+import { type OrderOptions, type RepeatedHour, repeatedHourRules } from '../times/repeated-hour.js'
 import { NumberFields, type NumberOptions } from './number-fields.js'
 import { bytesEncoding } from '../bytes/utf8-text.js'
 
@@ -135,15 +135,15 @@ export class EventParser {
     }
   }
 
-  /** Returns a parser for a first look at a file. It gives no notes, and does not go by the order of the rows. */
-  forPreview(): EventParser {
-    const { repeatedHour: _, ...options } = this.#options
+  /** Returns a parser for a first look at the input, which gives no notes. */
+  forPreview(changes: OrderOptions = {}): EventParser {
+    const options = { ...this.#options, ...changes }
     return new EventParser(options, { ...this.#context, onNote: async () => {} })
   }
 
-  /** Whether the clocks show the time of the last event twice, and the options may not tell which instant it means. */
-  get hasDoubtfulTime(): boolean {
-    return this.#times.isDoubtful
+  /** Undefined without a zone. */
+  get repeatedHour(): RepeatedHour | undefined {
+    return this.#times.repeatedHour
   }
 
   /**
@@ -155,11 +155,6 @@ export class EventParser {
     if (dataField !== undefined)
       return numberField?.some((path) => `${path}.`.startsWith(`${dataField}.`)) ?? false
     return this.storesWholeRecords && (numberField !== undefined || this.#hasOnlyRows)
-  }
-
-  /** Says whether the rows from here on run backwards. */
-  turn(newestFirst: boolean): void {
-    this.#times.turn(newestFirst)
   }
 
   /** Reports the local times that fell into a change of the clocks. Call it instead of `end` if the input fails. */

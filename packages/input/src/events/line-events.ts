@@ -161,7 +161,7 @@ function timeOf(
 ): bigint {
   const own = fieldOf(json, field)
   const found = own === undefined && field.includes(',') ? joinedFields(json, field, record) : own
-  const time = times.of(found, topic)
+  const time = times.of(found, topic, record.place)
   if ('value' in time) return time.value
   const fault = `no time: its field '${field}' is ${describeField(found)}, but should be ${time.expected}`
   if (found === undefined) throw wrongField(json, field, record, fault, noTime)

@@ -167,7 +167,7 @@ function writtenTimeOf(
 ): bigint | undefined {
   const written = fieldAt(json, ['time'])
   if (written === undefined) return undefined
-  const time = times.of(written, topic)
+  const time = times.of(written, topic, place)
   if ('value' in time) return time.value
   return wrong(place, 'time', written, time.expected, { advice: times.lazyAdviceOn(written) })
 }

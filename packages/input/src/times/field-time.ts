@@ -8,7 +8,7 @@ import {
   timeOfText,
 } from '@goethe/core/internal'
 import { InputError } from '../input-error.js'
-import { LocalTimes, type OrderOptions } from './local-times.js'
+import { LocalTimes } from './local-times.js'
 import {
   type Digits,
   type TimeCount,
@@ -17,6 +17,7 @@ import {
   timeOfCount,
   unixCountOf,
 } from './number-times.js'
+import type { OrderOptions, RepeatedHour } from './repeated-hour.js'
 import { formatsAdvice, hasOtherReading } from './time-format-advice.js'
 import { TimeFormat, type WrittenDate } from './time-format.js'
 import { homeOfName, offsetsMsOfName, zonesNeededFor } from './zone-names.js'
@@ -69,19 +70,14 @@ export class FieldTimes {
     return this.#localTimes?.notes ?? []
   }
 
-  /** Whether the clocks show the last time twice, and no option says which instant it means. */
-  get isDoubtful(): boolean {
-    return this.#localTimes?.isDoubtful ?? false
+  /** Undefined without a zone. */
+  get repeatedHour(): RepeatedHour | undefined {
+    return this.#localTimes?.repeatedHour
   }
 
-  /** Says whether the rows from here on run backwards. */
-  turn(newestFirst: boolean): void {
-    this.#localTimes?.turn(newestFirst)
-  }
-
-  /** Takes the times in the order of their rows. */
-  of(value: unknown, topic?: string): ParsedText<bigint> {
-    const time = isScalar(value) ? this.#ofText(String(value).trim(), topic) : outOfRange
+  /** Takes the times in the order of their rows. Throws if the options do not tell which of two instants is meant. */
+  of(value: unknown, topic = '', place = 'A row'): ParsedText<bigint> {
+    const time = isScalar(value) ? this.#ofText(String(value).trim(), topic, place) : outOfRange
     this.#hasTimes ||= 'value' in time
     return time
   }
@@ -122,7 +118,6 @@ export class FieldTimes {
               .join(' or ')}`
           : `Correct --time-zone, or import each zone by itself. If the input uses ${name} for any local time, write it into --time-format in place of %Z`
       }
-      if (this.#localTimes?.isRepeated(wall.value)) return this.#localTimes.adviceOnOrder
       return 'An event cannot have this time. Remove such rows, or leave out --time-field: the events then get the present time'
     }
     const formats = formatsAdvice(text, this.#localTimes !== undefined)
@@ -145,7 +140,7 @@ export class FieldTimes {
     return this.#format === undefined ? datePartsOf(text) : this.#format.partsOf(text)
   }
 
-  #ofText(text: string, topic: string | undefined): ParsedText<bigint> {
+  #ofText(text: string, topic: string, place: string): ParsedText<bigint> {
     const parts = this.#partsOf(text)
     if (parts === undefined && this.#format !== undefined) {
       return { expected: `a date in the form '${this.#format.text}'` }
@@ -167,7 +162,8 @@ export class FieldTimes {
     const zone = this.#localTimes
     if (zone === undefined) return withinRange({ value: time })
     if (time < timeMin - dayNs || time > timeEnd) return outOfRange
-    return withinRange(isLocal ? zone.timeOf(time, topic) : { value: zone.follow(time, topic) })
+    const value = isLocal ? zone.timeOf(time, topic, place) : zone.repeatedHour.follow(time, topic)
+    return withinRange({ value })
   }
 
   /** The zone of the options chooses among the meanings of a name. For an unknown name, it decides alone, unless the input has shown other names for it. */

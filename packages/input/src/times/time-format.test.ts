@@ -180,7 +180,7 @@ describe('a zone', () => {
     ['Europe/Vienna', '1850-06-02', '1850-06-01T22:54:39', undefined],
     ['Europe/Berlin', '0001-01-01', 'in the years 1 to 2554', undefined],
   ])('%s reads %s', (timeZone, text, time, note) => {
-    const times = timesWith({ timeZone })
+    const times = timesWith({ timeZone, repeatedHour: 'earlier' })
     expect(read(text, times)).toContain(time)
     read(text, times)
     expect(times.notes).toEqual(note ? [expect.stringMatching(`^2 rows .* ${note}`)] : [])
