@@ -56,7 +56,6 @@ export function planOf(
     allowChanged,
     hasTimeInPayload: options.timeField !== undefined && parser.storesWholeRecords,
     storesWholeRecords: parser.storesWholeRecords,
-    hasOtherForms: () => parser.hasOtherForms,
     onNote: (note) => notes.line(note),
   })
 }

@@ -1,26 +1,29 @@
 /** --key-field, and the rows that only the log can refuse. */
-import { join } from 'node:path'
 import { withSchemas } from '../../../extensions/src/schemas/with-schemas.js'
 import { serve } from '@goethe/server'
-import { beforeEach, expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { memoryLog } from '../../../client/tests-support/test-server.js'
 import { describeEachLog } from '../../tests-support/each-log.js'
 import { printedCommand } from '../../tests-support/interrupted-imports.js'
-import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
-import { temporaryFolder } from '../../tests-support/temporary-folder.js'
+import { runGoethe } from '../../tests-support/run-goethe.js'
+import { importLog } from '../../tests-support/import-log.js'
 
-let folder: string
-let place: string[]
+const setup = importLog()
+const { goethe, stored } = setup
 
-beforeEach(async () => {
-  const made = await temporaryFolder()
-  folder = made.folder
-  place = ['--data', join(folder, 'log')]
-  return made.remove
-})
-
-const goethe = (line: string, input = '') => runGoethe([...line.split(' '), ...place], { input })
-const stored = async () => jsonLines((await goethe('read a')).stdout)
+/** Puts the log of the test behind a server with a schema for the type Read. */
+async function serveSchema(validate: (row: any) => any): Promise<void> {
+  const log = await memoryLog()
+  const checked = withSchemas(log, {
+    Read: { '~standard': { version: 1, vendor: 'own', validate } },
+  })
+  const server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
+  onTestFinished(async () => {
+    await server[Symbol.asyncDispose]()
+    await log.close()
+  })
+  setup.place = ['--server', `goethe://127.0.0.1:${server.addresses.grpc.port}`]
+}
 
 /** In these tests, `3:5` is the row 3, of 3 January, with the value 5. */
 const table = (rows: string): string =>
@@ -30,12 +33,11 @@ const table = (rows: string): string =>
 const dated = '--delimiter , --time-field at'
 const keyed = `${dated} --key-field id`
 const load = (rows: string, more = '') => goethe(`import --topic a ${keyed}${more}`, table(rows))
-const days = async () =>
-  (await stored()).map(({ time }) => new Date(String(time)).getUTCDate()).join(' ')
+const days = async () => (await stored('time')).map((time) => new Date(time).getUTCDate()).join(' ')
 
 describeEachLog(
-  () => folder,
-  (options) => (place = options),
+  () => setup.folder,
+  (options) => (setup.place = options),
   () => {
     test('overlapping inputs store each row once, and a changed row is named', async () => {
       await load('1:5 2:5 2:5')
@@ -96,39 +98,56 @@ test('keys know the rows that are stored without --number-field', async () => {
 test('a dry run names the rows that a schema refuses, as the import does', async () => {
   const validate = (value: any) =>
     typeof value.wh === 'number' ? { value } : { issues: [{ message: 'no number', path: ['wh'] }] }
-  await using log = await memoryLog()
-  const checked = withSchemas(log, {
-    Read: { '~standard': { version: 1, vendor: 'own', validate } },
-  })
-  await using server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
-  place = ['--server', `goethe://127.0.0.1:${server.addresses.grpc.port}`]
+  await serveSchema(validate)
   const line = `import --topic a ${dated} --type Read --number-field wh`
   const input = table('1:5 2: 3:5 4:')
   const tried = await goethe(`${line} --dry-run`, input)
   expect(tried.stderr.match(/Line \d(?=.*data.wh: no number)/g)).toEqual(['Line 3', 'Line 5'])
   expect(JSON.parse(tried.stdout)).toMatchObject({ count: 2, badRows: 2 })
-  expect(await stored()).toEqual([])
+  expect(await stored('time')).toEqual([])
   expect((await goethe(line, input)).stderr).toMatch(/goethe: Line 3 .*data.wh: no number/)
   expect(await days()).toBe('1')
 })
 
+const typed = `import --topic a ${dated} --type Read`
+
 test.for([
   [(row: any) => ({ wh: Number(row.wh), id: row.id, at: row.at }), 'is already', '--resume'],
-  [(row: any) => ({ ...row, wh: row.wh.trim() }), 'is already', '--resume --add'],
+  [(row: any) => ({ ...row, wh: row.wh.trim() }), 'is already', '--resume --allow-changed'],
   [(row: any) => ({ wh: Number(row.wh) }), 'may be imported', '--resume --allow-changed'],
+  [(row: any) => ({ ...row, at: new Date(row.at) }), 'may be imported', '--resume --allow-changed'],
 ] as const)('the output of a schema is not imported twice (%#)', async ([change, fault, more]) => {
-  const validate = (row: any) => ({ value: change(row) })
-  await using log = await memoryLog()
-  const checked = withSchemas(log, {
-    Read: { '~standard': { version: 1, vendor: 'own', validate } },
-  })
-  await using server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
-  place = ['--server', `goethe://127.0.0.1:${server.addresses.grpc.port}`]
-  const line = `import --topic a ${dated} --type Read`
-  await goethe(line, table('1:1.50 2:"5\t"'))
-  expect((await goethe(line, table('1:1.50 2:"5\t" 3:5'))).stderr).toContain(fault)
-  await goethe(`${line} ${more}`, table('1:1.50 2:"5\t" 3:5'))
-  // The next file begins with a new row of the last day.
-  await goethe(line, table('3:6 4:5'))
-  expect(await days()).toBe('1 2 3 3 4')
+  await serveSchema((row) => ({ value: change(row) }))
+  await goethe(typed, table('1:1.50 2:"5\t"'))
+  expect((await goethe(typed, table('1:1.50 2:"5\t" 3:5'))).stderr).toContain(fault)
+  await goethe(`${typed} ${more}`, table('1:1.50 2:"5\t" 3:5'))
+  // Another meter has other values at the same times.
+  await goethe(typed, table('1:7 3:6 4:5'))
+  expect(await days()).toBe('1 2 3 1 3 4')
+})
+
+test.for([
+  (row: any) => ({ energy: Number(row.wh) }),
+  (row: any) => ({ ...row, wh: row.wh * 1000 }),
+])('a schema that renames or computes values doubles no row (%#)', async (change) => {
+  await serveSchema((row) => ({ value: change(row) }))
+  const line = `${typed} --tag meter:a`
+  await goethe(line, table('1:5 2:5'))
+  for (const more of ['', '--resume', '--resume --add'])
+    expect((await goethe(`${line} ${more}`, table('2:5 2:6 3:5'))).stderr).toContain(
+      'may be imported',
+    )
+  await goethe(`${line} --resume --allow-changed`, table('2:5 2:6 3:5'))
+  await goethe(`${typed} --tag meter:b`, table('1:5'))
+  expect(await days()).toBe('1 2 2 3 1')
+})
+
+test('behind a schema, a row that differs in outer white space is not skipped', async () => {
+  await serveSchema((value) => ({ value }))
+  await goethe(typed, table('1:5'))
+  expect((await goethe(`${typed} --resume --add`, table('1:"5 "'))).stderr).toContain(
+    'may be imported',
+  )
+  await goethe(`${typed} --resume`, table('1:5 1:"5 "'))
+  expect(await days()).toBe('1 1')
 })

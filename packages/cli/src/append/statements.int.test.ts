@@ -1,32 +1,13 @@
 /** The files of banks and meters: numbers, details above the header, and the newest row first. */
-import { writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { printedCommand } from '../../tests-support/interrupted-imports.js'
-import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
-import { temporaryFolder } from '../../tests-support/temporary-folder.js'
+import { runGoethe } from '../../tests-support/run-goethe.js'
+import { importLog, wordsOf } from '../../tests-support/import-log.js'
 
-let folder: string
-
-beforeEach(async () => {
-  const made = await temporaryFolder()
-  folder = made.folder
-  return made.remove
-})
-
-const goethe = (words: string[], input = '') =>
-  runGoethe([...words, '--data', join(folder, 'log')], { input })
-const wordsOf = (line: string): string[] => line.split(' ').filter(Boolean)
-
-async function fileOf(lines: readonly string[], name = 'a.csv'): Promise<string> {
-  await writeFile(join(folder, name), `${lines.join('\n')}\n`)
-  return join(folder, name)
-}
+const { goethe, stored, fileOf } = importLog()
 
 const load = async (lines: readonly string[], more = '') =>
   goethe(['import', await fileOf(lines), ...wordsOf(`--topic a --time-field at ${more}`)])
-const stored = async (field: string) =>
-  jsonLines((await goethe(['read', 'a'])).stdout).map((event) => String(event[field]))
 
 describe('--number-field', () => {
   test.for([
@@ -46,24 +27,40 @@ describe('--number-field', () => {
     expect((await stored('payload')).join(' ')).toBe(payloads)
   })
 
-  test('knows the rows that are stored as text, and the other way round', async () => {
-    const rows = ['at;id;n', '2026-01-01;007;1.234,50 €', '2026-01-01;8;', '2026-01-02;9;2']
-    await load([rows[0]!, '2025-01-01;1;1', ...rows.slice(1, 3)])
-    await goethe(wordsOf('trim a --before seq:2 --yes'))
-    for (const more of ['', '--key-field id'])
-      expect((await load(rows, `--number-field n ${more}`)).stderr).toContain('already imported')
-    await load(rows, '--number-field n --resume')
-    await load([rows[0]!, '2026-01-01;7;1.234,50 €', ...rows.slice(1)], '--resume --add')
-    expect((await stored('payload')).map((json) => JSON.parse(json).id).join()).toBe('007,8,9,7')
+  const texts = ['at;n', '2026-01-01;1.234,50 €', '2026-01-01;', '2026-01-01;1.250', '2026-01-02;2']
+  const json = texts
+    .slice(1)
+    .map((row) => JSON.stringify({ at: row.slice(0, 10), n: row.slice(11) }))
+  const numbers = '--number-field n --decimal-mark ,'
+
+  describe.for([
+    [texts, ''],
+    [texts, '--data-field n'],
+    [texts, '--tag-field n --meta-field n'],
+    [json, '--format lines'],
+  ] as const)('a repeat (%#)', ([rows, more]) => {
+    test.for([
+      ['', numbers],
+      [numbers, ''],
+    ])('after %j with %j doubles no row', async ([before, after]) => {
+      await load(rows.slice(0, -1), `${more} ${before}`)
+      for (const way of ['', '--resume', '--resume --add'])
+        expect((await load(rows, `${more} ${after} ${way}`)).stderr).toContain(
+          'may be imported already',
+        )
+      await load(rows, `${more} ${after} --resume --allow-changed`)
+      expect(await stored('payload')).toHaveLength(4)
+    })
   })
 
-  test('without it, a text that looks like a stored number is a new row', async () => {
+  test('a new text that looks like a stored number is not skipped', async () => {
     const table = (cells: string) => ['at,n', ...cells.split(' ').map((n) => `2026-01-01,${n}`)]
-    await load(table('1.1 7 1250'), '--data-field n')
-    await load(table('1.10 007 1.250'), '--data-field n --resume --add')
-    for (const n of ['7', '"007"'])
-      await goethe(wordsOf('import --topic a --time-field at'), `{"at":"2026-01-02","n":${n}}\n`)
-    expect(await stored('payload')).toHaveLength(8)
+    await load(table('1.1 7'), '--data-field n')
+    expect(await load(table('1.10 007'), '--data-field n --resume --add')).toMatchObject({
+      code: 1,
+    })
+    await load(table('1.10 007'), '--data-field n --add')
+    expect(await stored('payload')).toEqual(['1.1', '7', '1.10', '007'])
   })
 
   test('drops the sign of a currency, unless the field has several', async () => {

@@ -92,8 +92,8 @@ already has, with the same time and content. To continue an interrupted import, 
 rows of a file that has grown, pass --resume, which skips such rows. An import with --add prints a
 --resume-after to pass instead. The command also stops at a row that a trim may have removed.
 
-A resumed import stops if a row seems to be stored in another form. If the source has edited it, pass
---allow-changed: the log keeps its old version. If it is another event, pass --resume --add.
+An import also stops if a row may be stored in another form, as after an edit of the source, a schema
+or another --number-field. To skip such rows, pass --resume --allow-changed. If all are new, pass --add.
 
 With --key-field, the log skips each row whose key its topic has, so overlapping files and interrupted
 imports need neither --resume nor --add. A row with a stored key and other content stops the import

@@ -59,7 +59,6 @@ export class EventParser {
   readonly #onNote: OnNote
   readonly #options: EventOptions
   readonly #context: ParserContext
-  #hasOnlyRows = true
 
   /** Throws for options that contradict each other. */
   constructor(options: EventOptions, context: ParserContext) {
@@ -129,7 +128,6 @@ export class EventParser {
       if (mayBeJson) checkJsonDepth(record.payload, record.place)
       const note = isFirst ? noteOfWrittenEvent(record) : undefined
       isFirst = false
-      this.#hasOnlyRows &&= record.isRow === true
       if (note !== undefined) void onNote(note)
       return parse(record)
     }
@@ -144,17 +142,6 @@ export class EventParser {
   /** Undefined without a zone. */
   get repeatedHour(): RepeatedHour | undefined {
     return this.#times.repeatedHour
-  }
-
-  /**
-   * Whether a text and a number can be two forms of one value in the events so far. That is so if an option makes numbers
-   * in the payload, and for the whole rows of a table, which have no numbers of their own.
-   */
-  get hasOtherForms(): boolean {
-    const { numberField, dataField } = this.#options
-    if (dataField !== undefined)
-      return numberField?.some((path) => `${path}.`.startsWith(`${dataField}.`)) ?? false
-    return this.storesWholeRecords && (numberField !== undefined || this.#hasOnlyRows)
   }
 
   /** Reports the local times that fell into a change of the clocks. Call it instead of `end` if the input fails. */

@@ -75,9 +75,12 @@ export function recordParser(format: RecordFormat): RecordParser {
     const json = hasCellValues ? withCellValues(plain, fields?.tagPaths ?? []) : plain
     // As text, a cell stays unchanged even if it holds JSON.
     const data = format.dataAsText && Object.hasOwn(plain.value, dataField!) ? plain : json
-    // The topic, the time and the key come from the text as it is written.
+    // The topic, the time, the key and the tags come from the text as it is written.
     const withNumbers = (written: JsonObject): JsonObject =>
       numbers?.inFields(written, record) ?? written
+    let own = fields?.attributesOf(json, record, attributes?.type)
+    if (fields !== undefined && numbers !== undefined)
+      own = { ...fields.attributesOf(withNumbers(json), record, attributes?.type), tags: own?.tags }
     const ownTopic =
       topicField === undefined ? topic! : topicOf(json, topicField, topic, record, topicOfText)
     return {
@@ -86,14 +89,7 @@ export function recordParser(format: RecordFormat): RecordParser {
         dataField === undefined
           ? (numbers?.inPayload(parsed, record) ?? payload)
           : Buffer.from(dataOf(withNumbers(data), dataField, record, format)),
-      attributes:
-        fields === undefined
-          ? attributes
-          : joinedAttributes(
-              fields.attributesOf(withNumbers(json), record, attributes?.type),
-              attributes,
-              place,
-            ),
+      attributes: own === undefined ? attributes : joinedAttributes(own, attributes, place),
       time: timeField === undefined ? undefined : timeOf(json, timeField, times, record, ownTopic),
       key: keyFields && keyOf(json, keyFields, record),
     }

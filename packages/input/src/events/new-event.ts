@@ -18,8 +18,6 @@ export interface InputEvent {
   key?: string | undefined
   /** True for an event of an export that is or has a record of the log. */
   keepRecords?: true | undefined
-  /** True if another import may have stored its numbers as text, or its texts as numbers. */
-  hasOtherForms?: true | undefined
 }
 
 /** Returns an event as the log takes it. */

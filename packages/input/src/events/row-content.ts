@@ -3,52 +3,56 @@ import { hash } from 'node:crypto'
 import { msOfTime } from '@goethe/core/internal'
 import { textOf } from '@goethe/protocol/text'
 import type { InputEvent } from './new-event.js'
-import { isSameValue, outlineOf, valueOf } from './same-values.js'
+import { contradicts, isSameValue, outlineOf, valueOf } from './same-values.js'
 
 /** What a row and an event have in common. */
-type Content = Pick<InputEvent, 'payload' | 'attributes' | 'hasOtherForms'>
+type Content = Pick<InputEvent, 'payload' | 'attributes'>
 
 export function millisecondOf(time: bigint): number {
   return msOfTime(time)
 }
 
-/** The bytes decide, unless --number-field or a schema may have changed them. */
+/** Whether the payloads have the same values, if a number counts as each text that means it. */
 export function hasSamePayload(row: Content, event: Content): boolean {
-  if (Buffer.compare(row.payload, event.payload) === 0) return true
-  const isOutput = isSchemaOutput(event)
-  if (!isOutput && !row.hasOtherForms) return false
+  if (hasSameBytes(row, event)) return true
   const [text, storedText] = [textOf(row.payload), textOf(event.payload)]
   if (text === undefined || storedText === undefined) return false
   const [value, stored] = [valueOf(text), valueOf(storedText)]
   // The text of a single cell, such as 1.250, may only look like JSON.
-  return isSameValue(value, stored, isOutput) || isSameValue(value, storedText)
+  return isSameValue(value, stored) || isSameValue(value, storedText) || isSameValue(text, stored)
 }
 
-/** Whether a schema has made the event from a row like this one, by only removing members or only adding some. */
-export function isReshaped(row: Content, event: Content): boolean {
-  if (!isSchemaOutput(event) || row.attributes?.type !== event.attributes?.type) return false
-  const [given, stored] = [membersOf(row), membersOf(event)]
-  const shared = [...given.keys()].filter((name) => stored.has(name))
-  return (
-    given.size !== stored.size &&
-    shared.length === Math.max(1, Math.min(given.size, stored.size)) &&
-    shared.every((name) => isSameValue(given.get(name), stored.get(name), true))
-  )
-}
-
-function membersOf({ payload }: Content): Map<string, unknown> {
-  const value = valueOf(textOf(payload) ?? '')
-  return new Map(value?.constructor === Object ? Object.entries(value) : [])
-}
-
+/** Whether the event is the row. The bytes decide, unless a schema has written them. */
 export function hasSameContent(row: Content, event: Content): boolean {
+  return (isSchemaOutput(event) || hasSameBytes(row, event)) && hasSameValues(row, event)
+}
+
+/** Whether the event is the row, or would be with another --number-field. */
+export function hasSameValues(row: Content, event: Content): boolean {
+  return hasSameAttributes(row, event) && hasSamePayload(row, event)
+}
+
+/**
+ * Whether a schema may have made this output from the row. The event records whether its schema would change the output
+ * again, as one does that renames or computes values. Its payload then says nothing about the row.
+ */
+export function mayBeOutputOf(row: Content, event: Content): boolean {
+  if (!hasSameAttributes(row, event)) return false
+  if (String(event.attributes?.metadata?.['schemaVersion']).endsWith(' (output)')) return true
+  return !contradicts(valueOf(textOf(row.payload) ?? ''), valueOf(textOf(event.payload) ?? ''))
+}
+
+function hasSameBytes(row: Content, event: Content): boolean {
+  return Buffer.compare(row.payload, event.payload) === 0
+}
+
+function hasSameAttributes(row: Content, event: Content): boolean {
   const [tags, stored] = [row.attributes?.tags ?? [], event.attributes?.tags ?? []]
   return (
     row.attributes?.type === event.attributes?.type &&
     // A schema adds the tags that it declares.
     (isSchemaOutput(event) || tags.length === stored.length) &&
     tags.every((tag) => stored.includes(tag)) &&
-    hasSamePayload(row, event) &&
     isSameValue(ownMetadataOf(row), ownMetadataOf(event))
   )
 }
@@ -58,7 +62,7 @@ export function isSchemaOutput({ attributes }: Content): boolean {
   return attributes?.metadata?.['schemaoutput'] !== undefined
 }
 
-/** Like `digestOf`, but it is equal for all that `hasSameContent` accepts, and for a few others. */
+/** Like `digestOf`, but it is equal for all that `hasSameValues` accepts, and for a few others. */
 export function roughDigestOf(timeMs: number, content: Content, withTags: boolean): number {
   const { payload, attributes } = content
   const text = textOf(payload)

@@ -31,9 +31,7 @@ export function valueOf(text: string): unknown {
   }
 }
 
-/** With `mayBeTrimmed`, a text in `other` may lack the white space that it has at its ends in `one`. */
-export function isSameValue(one: unknown, other: unknown, mayBeTrimmed = false): boolean {
-  if (mayBeTrimmed && typeof one === 'string' && one.trim() === other) return true
+export function isSameValue(one: unknown, other: unknown): boolean {
   if (one instanceof Decimal) return numbersOf(other).some(({ text }) => text === one.text)
   if (other instanceof Decimal) return isSameValue(other, one)
   if (one === null || other === null) return isEmpty(one) && isEmpty(other)
@@ -42,16 +40,33 @@ export function isSameValue(one: unknown, other: unknown, mayBeTrimmed = false):
   return (
     Array.isArray(one) === Array.isArray(other) &&
     members.length === Object.keys(other).length &&
-    members.every(([name, value]) => isSameValue(value, Reflect.get(other, name), mayBeTrimmed))
+    members.every(([name, value]) => isSameValue(value, Reflect.get(other, name)))
   )
 }
+
+/**
+ * Whether two values disagree in a part that both have. Members of only one of them, values of different kinds, the case of
+ * letters and outer white space show nothing, because a schema often changes them. Nor does the text of a Date.
+ */
+export function contradicts(given: unknown, stored: unknown): boolean {
+  if (stored instanceof Decimal) return numbersOf(given).length > 0 && !isSameValue(given, stored)
+  if (typeof given !== typeof stored || given instanceof Decimal) return false
+  if (typeof given === 'string' && typeof stored === 'string')
+    return given.trim().toLowerCase() !== stored.trim().toLowerCase() && !dateJson.test(stored)
+  if (typeof given !== 'object') return given !== stored
+  return Object.entries(given ?? {}).some(([name, part]) =>
+    contradicts(part, Reflect.get(stored ?? {}, name)),
+  )
+}
+
+const dateJson = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/
 
 /** The same values have the same outline, and most others do not. */
 export function outlineOf(value: unknown): string {
   if (isEmpty(value)) return ''
   const [number] = numbersOf(value)
   if (number !== undefined) return number.digits
-  if (typeof value === 'string') return JSON.stringify(value.trim())
+  if (typeof value === 'string') return JSON.stringify(value)
   if (typeof value !== 'object') return JSON.stringify(value)
   const members = Object.entries(value!).map(([name, part]) => `${name}:${outlineOf(part)}`)
   return `{${members.sort().join()}}`

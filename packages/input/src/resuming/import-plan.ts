@@ -8,7 +8,7 @@ import { InputError } from '../input-error.js'
 import type { InputEvent } from '../events/new-event.js'
 import { millisecondOf } from '../events/row-content.js'
 import { refusingRepeats } from './repeated-rows.js'
-import { StoredRows } from './stored-rows.js'
+import { StoredRows, lookalikeError } from './stored-rows.js'
 import { refusingUnkeyed } from './unkeyed-rows.js'
 import { mayBeTrimmed, resumeAdvice, trimError } from './trimmed-rows.js'
 
@@ -21,8 +21,6 @@ interface ImportPlanOptions extends ComparisonOptions {
   add: boolean
   /** Whether each payload is its whole row. */
   storesWholeRecords?: boolean | undefined
-  /** Whether --number-field can give the last row another form. */
-  hasOtherForms?: () => boolean
   /** Gets a note about a result that the user may not intend, before the next event is appended. */
   onNote?: (note: string) => Promise<void>
 }
@@ -72,10 +70,7 @@ export class ImportPlan {
 
   async #compare(event: InputEvent, place: string, known?: TopicProgress): Promise<Expected> {
     const topic = known ?? (await this.#begin(event))
-    const row: InputEvent = this.#options.hasOtherForms?.()
-      ? { ...event, hasOtherForms: true }
-      : event
-    if (await topic.has?.(row, place)) {
+    if (await topic.has?.(event, place)) {
       this.skipped++
       // The earlier run has had this note.
       this.#noted.add('present')
@@ -112,9 +107,9 @@ export class ImportPlan {
       if (add) return undefined
       if (!hasTime) throw this.#usedTopicError(stored)
       if (resumeAfter === undefined) return refusingRepeats(log, stored, this.#options)
-      return refusingTrimmed(stored, equalRowTest(log, stored, 0n))
+      return refusingTrimmed(stored, equalRowTest(log, stored, 0n, this.#options))
     }
-    if (resume && add && hasTime) return equalRowTest(log, stored, resumeAfter ?? 0n)
+    if (resume && add && hasTime) return equalRowTest(log, stored, resumeAfter ?? 0n, this.#options)
     const imported = await ImportedEvents.open(log, stored, {
       ...this.#options,
       startId: resumeAfter ?? 0n,
@@ -154,14 +149,20 @@ function refusingTrimmed(stored: TopicDescription, has: RowTest): RowTest {
 }
 
 /** Makes no guess about rows that are trimmed, expired or edited. */
-function equalRowTest(log: EventLogApi, stored: TopicDescription, afterId: bigint): RowTest {
+function equalRowTest(
+  log: EventLogApi,
+  stored: TopicDescription,
+  afterId: bigint,
+  { allowChanged }: ComparisonOptions,
+): RowTest {
   const rows = new StoredRows(log, stored, afterId)
   return async (row, place) => {
     if (row.time !== undefined) {
       const sequence = await rows.take(row, millisecondOf(row.time))
-      if (sequence === undefined)
-        await rows.refuseIfTransformed(row, millisecondOf(row.time), place)
-      return sequence !== undefined && !rows.isExpired(sequence)
+      if (sequence !== undefined) return !rows.isExpired(sequence)
+      const lookalike = await rows.takeLookalike(row, millisecondOf(row.time))
+      if (lookalike !== undefined && !allowChanged) throw lookalikeError(row, place, lookalike)
+      return lookalike !== undefined
     }
     throw new InputError(
       `${place} has no time, so the command cannot tell whether the log has it`,

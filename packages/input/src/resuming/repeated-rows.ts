@@ -5,7 +5,7 @@ import { InputError } from '../input-error.js'
 import type { InputEvent } from '../events/new-event.js'
 import { hasSamePayload, millisecondOf } from '../events/row-content.js'
 import { zoneShiftMsMax } from './row-difference.js'
-import { StoredRows } from './stored-rows.js'
+import { StoredRows, lookalikeError } from './stored-rows.js'
 import { mayBeTrimmed, trimError } from './trimmed-rows.js'
 
 /** An import without options has come to a row that the log has. */
@@ -36,11 +36,12 @@ export function refusingRepeats(
   return async (row, place) => {
     if (row.time === undefined) return false
     const timeMs = millisecondOf(row.time)
-    const sequence =
-      (await rows.take(row, timeMs)) ?? (isFirst ? await findFirst(row, timeMs) : undefined)
+    let sequence = await rows.take(row, timeMs)
+    const lookalike = sequence === undefined ? await rows.takeLookalike(row, timeMs) : undefined
+    if (lookalike !== undefined) throw lookalikeError(row, place, lookalike)
+    if (isFirst) sequence ??= await findFirst(row, timeMs)
     isFirst = false
     if (sequence === undefined) {
-      await rows.refuseIfTransformed(row, timeMs, place)
       if (mayBeTrimmed(stored, row)) throw trimError(stored, place, trimAdvice)
       return false
     }

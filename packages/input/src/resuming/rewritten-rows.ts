@@ -1,64 +1,92 @@
-/** Finds the events that have the values of a row in other bytes, as after --number-field or a schema. */
+/** Finds the events that may be a row in other bytes, as after --number-field or a schema. */
 import type { EventLogApi, LogEvent } from '@goethe/core'
 import type { InputEvent } from '../events/new-event.js'
-import { hasSameContent, isSchemaOutput, roughDigestOf } from '../events/row-content.js'
+import { isSchemaOutput, roughDigestOf } from '../events/row-content.js'
 
 const pageEventsMax = 100
 
+/** Sequences in ascending order. */
+type Index<Key> = Map<Key, Set<number> | number>
+
+type EventTest = (event: LogEvent) => boolean
+
 export class RewrittenRows {
   readonly #log: EventLogApi
-  /** The sequences of the events in ascending order, by their rough digests. */
-  readonly #sequences = new Map<number, Set<number> | number>()
-  /** The times and types of the outputs of schemas. */
-  readonly #outputs = new Set<string>()
-  #page: LogEvent[] = []
+  /** The events by their rough digests. */
+  readonly #byValues: Index<number> = new Map()
+  /** The outputs of schemas by their times and types. */
+  readonly #outputs: Index<string> = new Map()
+  /** The events that have been read for the rows of one time. */
+  readonly #events = new Map<number, LogEvent>()
+  #timeMs: number | undefined
 
   constructor(log: EventLogApi) {
     this.#log = log
   }
 
   add(event: LogEvent): void {
-    const { sequence } = event
     const timeMs = event.time.getTime()
     const isOutput = isSchemaOutput(event)
-    if (isOutput) this.#outputs.add(`${timeMs} ${event.type}`)
-    const digest = roughDigestOf(timeMs, event, !isOutput)
-    const earlier = this.#sequences.get(digest)
-    if (typeof earlier === 'object') earlier.add(sequence)
-    else
-      this.#sequences.set(digest, earlier === undefined ? sequence : new Set([earlier, sequence]))
+    if (isOutput) addTo(this.#outputs, `${timeMs} ${event.type}`, event.sequence)
+    addTo(this.#byValues, roughDigestOf(timeMs, event, !isOutput), event.sequence)
   }
 
-  /** Removes and returns the first event with the time and the values of the row. */
-  async take(row: InputEvent, timeMs: number): Promise<LogEvent | undefined> {
+  /** Removes and returns the first event that passes a test, among those with the time and about the values of the row. */
+  async takeByValues(
+    row: InputEvent,
+    timeMs: number,
+    test: EventTest,
+  ): Promise<LogEvent | undefined> {
     for (const withTags of this.#outputs.size > 0 ? [false, true] : [true]) {
       const digest = roughDigestOf(timeMs, row, withTags)
-      const found = this.#sequences.get(digest) ?? new Set<number>()
-      for (const sequence of typeof found === 'number' ? [found] : found) {
-        const event = await this.#eventAt(row.topic, sequence)
-        if (event === undefined || !hasSameContent(row, event)) continue
-        if (typeof found === 'number') this.#sequences.delete(digest)
-        else found.delete(sequence)
-        return event
-      }
+      const event = await this.#take(this.#byValues, digest, row.topic, timeMs, test)
+      if (event !== undefined) return event
     }
     return undefined
   }
 
-  /** Whether a schema has made an event with the time and the type of the row. */
-  hasOutputLike(row: InputEvent, timeMs: number): boolean {
-    return this.#outputs.has(`${timeMs} ${row.attributes?.type}`)
+  /** The same, among the outputs of schemas with the time and the type of the row. */
+  takeOutput(row: InputEvent, timeMs: number, test: EventTest): Promise<LogEvent | undefined> {
+    return this.#take(this.#outputs, `${timeMs} ${row.attributes?.type}`, row.topic, timeMs, test)
+  }
+
+  async #take<Key>(
+    index: Index<Key>,
+    key: Key,
+    topic: string,
+    timeMs: number,
+    test: EventTest,
+  ): Promise<LogEvent | undefined> {
+    const found = index.get(key) ?? new Set<number>()
+    for (const sequence of typeof found === 'number' ? [found] : found) {
+      const event = this.#events.get(sequence) ?? (await this.#read(topic, sequence, timeMs))
+      if (event === undefined || !test(event)) continue
+      if (typeof found === 'number') index.delete(key)
+      else found.delete(sequence)
+      return event
+    }
+    return undefined
   }
 
   /** The rows may come in either direction, so a page has fixed bounds. */
-  async #eventAt(topic: string, sequence: number): Promise<LogEvent | undefined> {
-    const isWanted = (event: LogEvent): boolean => event.sequence === sequence
-    if (!this.#page.some(isWanted)) {
-      const from = sequence - ((sequence - 1) % pageEventsMax)
-      this.#page = await this.#log
-        .read(topic, { from, limit: pageEventsMax, consistency: 'linearizable', expired: true })
-        .toArray()
-    }
-    return this.#page.find(isWanted)
+  async #read(topic: string, sequence: number, timeMs: number): Promise<LogEvent | undefined> {
+    if (timeMs !== this.#timeMs) this.#events.clear()
+    this.#timeMs = timeMs
+    const from = sequence - ((sequence - 1) % pageEventsMax)
+    const options = {
+      from,
+      limit: pageEventsMax,
+      consistency: 'linearizable',
+      expired: true,
+    } as const
+    for (const event of await this.#log.read(topic, options).toArray())
+      this.#events.set(event.sequence, event)
+    return this.#events.get(sequence)
   }
+}
+
+function addTo<Key>(index: Index<Key>, key: Key, sequence: number): void {
+  const earlier = index.get(key)
+  if (typeof earlier === 'object') earlier.add(sequence)
+  else index.set(key, earlier === undefined ? sequence : new Set([earlier, sequence]))
 }

@@ -7,7 +7,13 @@
 import type { EventLogApi, LogEvent, ReadOptions, TopicDescription } from '@goethe/core'
 import { earliestTimeMs, futureTimeMsMax } from '@goethe/core/internal'
 import type { InputEvent } from '../events/new-event.js'
-import { digestOf, isReshaped, millisecondOf } from '../events/row-content.js'
+import {
+  digestOf,
+  hasSameContent,
+  hasSameValues,
+  mayBeOutputOf,
+  millisecondOf,
+} from '../events/row-content.js'
 import { InputError } from '../input-error.js'
 import { RewrittenRows } from './rewritten-rows.js'
 
@@ -32,7 +38,6 @@ export class StoredRows {
   readonly #endMs: number
   readonly #expired = new Set<number>()
   #periods: Period[] | undefined
-  #hasComparedShapes = false
 
   /** Only the events after `afterId` count, up to the last one of the description. */
   constructor(log: EventLogApi, stored: TopicDescription, afterId: bigint) {
@@ -51,30 +56,28 @@ export class StoredRows {
     if (period === undefined) return undefined
     const sequences = (period.sequences ??= await this.#load(period, periods[index + 1]))
     if (sequences.size === 0) return undefined
-    const sequence =
-      takeFirst(sequences, digestOf(timeMs, row)) ??
-      (await this.#takeRewritten(row, timeMs, period, periods[index + 1]))
-    return sequence ?? takeFirst(sequences, redactedKey(timeMs))
+    const sequence = takeFirst(sequences, digestOf(timeMs, row))
+    if (sequence !== undefined) return sequence
+    await this.#loadRewritten(timeMs, period, periods[index + 1])
+    const isRow = (event: LogEvent): boolean => hasSameContent(row, event)
+    return (
+      (await this.#takeFree(timeMs, (events) => events.takeByValues(row, timeMs, isRow))) ??
+      takeFirst(sequences, redactedKey(timeMs))
+    )
   }
 
-  /**
-   * Call this for a row that `take` has not found. It throws if a schema may have stored the row with fewer or more members.
-   * That takes another reading, so the first row with the time and the type of an output decides for all.
-   */
-  async refuseIfTransformed(row: InputEvent, timeMs: number, place: string): Promise<void> {
-    if (this.#hasComparedShapes || this.#periods === undefined) return
-    const period = this.#periods[indexAt(this.#periods, timeMs)]
-    if (!period?.rewritten?.hasOutputLike(row, timeMs)) return
-    this.#hasComparedShapes = true
-    const event = await this.findNear(timeMs, 0, (near) => isReshaped(row, near))
-    if (event === undefined) return
-    throw new InputError(
-      `${place} may be imported already: event #${event.sequence} of ${row.topic} has its time and values, apart from fields that a schema may have removed or added`,
-      {
-        advice:
-          'If all rows are new, pass only --add. To continue an import of the same input, pass only --resume --allow-changed. For files that overlap, use --key-field from the first import on',
-        concernsAllRows: true,
-      },
+  /** For a row that `take` has not found, returns a free event that another --number-field may have made of it. */
+  takeSameValues(row: InputEvent, timeMs: number): Promise<number | undefined> {
+    const isLike = (event: LogEvent): boolean => hasSameValues(row, event)
+    return this.#takeFree(timeMs, (events) => events.takeByValues(row, timeMs, isLike))
+  }
+
+  /** For such a row, returns a free event that cannot be told from it. */
+  async takeLookalike(row: InputEvent, timeMs: number): Promise<number | undefined> {
+    const isLike = (event: LogEvent): boolean => mayBeOutputOf(row, event)
+    return (
+      (await this.takeSameValues(row, timeMs)) ??
+      this.#takeFree(timeMs, (events) => events.takeOutput(row, timeMs, isLike))
     )
   }
 
@@ -98,24 +101,25 @@ export class StoredRows {
     return undefined
   }
 
-  async #takeRewritten(
-    row: InputEvent,
-    timeMs: number,
-    period: Period,
-    next: Period | undefined,
-  ): Promise<number | undefined> {
+  async #loadRewritten(timeMs: number, period: Period, next: Period | undefined): Promise<void> {
     const [earliestMs, latestMs] = period.span!
-    if (timeMs < earliestMs || timeMs > latestMs) return undefined
-    if (period.rewritten === undefined) {
-      period.rewritten = new RewrittenRows(this.#log)
-      for await (const events of this.#readPeriod(period, next))
-        for (const event of events) if (!event.redacted) period.rewritten.add(event)
-    }
+    if (period.rewritten !== undefined || timeMs < earliestMs || timeMs > latestMs) return
+    period.rewritten = new RewrittenRows(this.#log)
+    for await (const events of this.#readPeriod(period, next))
+      for (const event of events) if (!event.redacted) period.rewritten.add(event)
+  }
+
+  /** Takes the first event from `next` that no other row has taken. */
+  async #takeFree(
+    timeMs: number,
+    next: (events: RewrittenRows) => Promise<LogEvent | undefined>,
+  ): Promise<number | undefined> {
+    const { sequences, rewritten } = this.#periods?.[indexAt(this.#periods, timeMs)] ?? {}
+    if (rewritten === undefined) return undefined
     for (;;) {
-      const event = await period.rewritten.take(row, timeMs)
+      const event = await next(rewritten)
       if (event === undefined) return undefined
-      // A row with the same bytes may have taken the event.
-      const sequence = takeFirst(period.sequences!, digestOf(timeMs, event))
+      const sequence = takeFirst(sequences!, digestOf(timeMs, event))
       if (sequence !== undefined) return sequence
     }
   }
@@ -168,6 +172,18 @@ export class StoredRows {
     for await (const events of this.#log.read(topic, options).batches())
       yield events.filter(({ id }) => id > this.#afterId && id <= last.id)
   }
+}
+
+export function lookalikeError({ topic }: InputEvent, place: string, sequence: number): InputError {
+  return new InputError(
+    `${place} may be imported already: event #${sequence} of ${topic} has its time, and may be this row in the form that a schema or another --number-field has given it`,
+    {
+      advice:
+        'If all rows are new, pass only --add. To skip one row for each such event, pass --resume --allow-changed. ' +
+        'For files that overlap, keep the same --number-field, and use --key-field from the first import on',
+      concernsAllRows: true,
+    },
+  )
 }
 
 /** No digest is negative. */

@@ -4,7 +4,7 @@ import { entriesOf } from '../appending/batch.js'
 import { isKeyConflict, isRowRefusal } from '../appending/row-refusal.js'
 import { wouldStore } from '../appending/trial-append.js'
 import type { InputEvent } from '../events/new-event.js'
-import { hasSameContent, millisecondOf } from '../events/row-content.js'
+import { hasSameValues, millisecondOf } from '../events/row-content.js'
 import { InputError } from '../input-error.js'
 import { StoredRows } from './stored-rows.js'
 
@@ -22,7 +22,7 @@ export function refusingUnkeyed(
 
   const findAtStart = async (row: InputEvent): Promise<number | undefined> => {
     const start = await log.seek(stored.topic, 'start')
-    return start && hasSameContent(row, start) ? start.sequence : undefined
+    return start && hasSameValues(row, start) ? start.sequence : undefined
   }
 
   return async (event, place) => {
@@ -30,7 +30,8 @@ export function refusingUnkeyed(
     const { time } = event
     const found = await (time === undefined
       ? findAtStart(event)
-      : rows.take(event, millisecondOf(time)))
+      : ((await rows.take(event, millisecondOf(time))) ??
+        rows.takeSameValues(event, millisecondOf(time))))
     if (time === undefined) rows = undefined
     if (found === undefined) return false
     const batch = [{ event, place, sequence: undefined }]
