@@ -95,7 +95,7 @@ describe('the repeated hour', () => {
 
   test('the error names the option with which the import continues', async () => {
     expect((await load(halfHours)).stderr).toMatch(
-      /goethe: Line 3 .*\n.*\n +--repeated-hour order .*\n.*series .*\n.*earlier .*\n.*later .*\n.*0\.14/,
+      /goethe: Line 3 .*\n.*\n +--repeated-hour order .*\n.*series .*\n.*pairs .*\n.*earlier .*\n.*later .*\n.*0\.14/,
     )
     await load(halfHours, '--resume --repeated-hour order')
     expect(await clocks()).toBe(halfHoursInUtc)
@@ -106,6 +106,7 @@ describe('the repeated hour', () => {
     ['order', '02:40+02:00 02:10 02:10', '00:40 01:10 01:10'],
     ['order', '01:00 02:10 03:00', '23:00 00:10 02:00'],
     ['earlier', '03:00 01:30 02:30 02:00', '02:00 23:30 00:30 00:00'],
+    ['pairs', '02:00 02:00 02:15 02:15', '00:00 01:00 00:15 01:15'],
     ['later', '02:00 02:30 03:00', '01:00 01:30 02:00'],
     ['series', '01:00 02:00 02:00 03:00', '23:00 00:00 01:00 02:00'],
     ['order --newest-first', '03:00 02:10 02:40 01:50', '23:50 00:40 01:10 02:00'],

@@ -2,13 +2,14 @@
 import { InputError } from '../input-error.js'
 
 /** The values of --repeated-hour. */
-export const repeatedHourRules = ['order', 'series', 'earlier', 'later'] as const
+export const repeatedHourRules = ['order', 'series', 'pairs', 'earlier', 'later'] as const
 export type RepeatedHourRule = (typeof repeatedHourRules)[number]
 
 /** What each value says about the input, for the help and for errors. */
 export const repeatedHourMeanings: Readonly<Record<RepeatedHourRule, string>> = {
   order: 'the first pass of the hour lasts until the time goes back; rows may share a time',
   series: 'it lasts until the time of a topic goes back or repeats, as in hourly readings',
+  pairs: 'the passes are mixed; a topic has each time twice, first for the first pass',
   earlier: 'each such time is the earlier instant, before the clocks go back',
   later: 'each such time is the later instant, after the clocks have gone back',
 }
@@ -34,6 +35,8 @@ export class RepeatedHour {
   readonly #previous = new Map<string, bigint>()
   /** With `order`, the first row of the present repeated hour, and the first other row with its time. */
   #start: { time: bigint; twin?: string; hasOrder: boolean } | undefined
+  /** With `pairs`, how many rows each topic has had with each time. */
+  readonly #counts = new Map<string, number>()
   #laterCount = 0
 
   constructor(zone: string, { repeatedHour, newestFirst }: OrderOptions) {
@@ -64,9 +67,10 @@ export class RepeatedHour {
     const key = this.#keyOf(topic)
     const previous = this.#previous.get(key)
     const stepMin = rule === 'series' ? 1n : 0n
-    const time = [first, second].find(
-      (one) => previous === undefined || (one - previous) * this.#direction >= stepMin,
-    )
+    const isInOrder = (one: bigint): boolean =>
+      previous === undefined || (one - previous) * this.#direction >= stepMin
+    const readings = [first, second]
+    const time = rule === 'pairs' ? readings[this.#count(topic, first)] : readings.find(isInOrder)
     if (time === undefined) throw this.#orderError(place)
     this.#previous.set(key, time)
     if (rule === 'order') this.#followOrder(time, time === second, place)
@@ -104,6 +108,14 @@ export class RepeatedHour {
     else this.#start.hasOrder = true
   }
 
+  /** Counts a row, and returns the number of earlier ones with its topic and time. */
+  #count(topic: string, time: bigint): number {
+    const key = `${time} ${topic}`
+    const count = this.#counts.get(key) ?? 0
+    this.#counts.set(key, count + 1)
+    return count
+  }
+
   #keyOf(topic: string): string {
     return this.#rule === 'series' ? topic : ''
   }
@@ -121,7 +133,7 @@ export class RepeatedHour {
 
   #orderError(place: string): RepeatedHourError {
     const other =
-      this.#rule === 'series'
+      this.#rule !== 'order'
         ? 'If rows can share a time, pass --repeated-hour order, or --topic-field for several series. '
         : ''
     return new RepeatedHourError(
