@@ -8,7 +8,7 @@ import { assertEqual, assertRejects } from './assert.js'
 import { giveUp } from './give-up.js'
 import { work } from './mailer-releases.js'
 import type { Subject, Suite } from './suite.js'
-import { eventsOf, numbered, texts } from './support.js'
+import { eventsOf, iterate, nextOf, numbered, texts } from './support.js'
 
 const dayMs = 86_400_000
 const letters = 's/1/dead-letters'
@@ -29,6 +29,7 @@ const limits: Record<string, (subject: Subject, ageMs: number) => Promise<unknow
 export function letterLimitTests(suite: Suite): void {
   openTests(suite)
   finishedTests(suite)
+  otherEventTests(suite)
   deletionTests(suite)
 }
 
@@ -137,24 +138,82 @@ function finishedTests({ test }: Suite): void {
     assertEqual(await textsIn(log, letters), ['open'])
   })
 
-  test('go in many steps, up to another event', { needs, cost: 'heavy' }, async (subject) => {
+  test('go in many steps', { needs, cost: 'heavy' }, async (subject) => {
     const { log, clock } = subject
     await failJobs(log, numbered('job', 1002))
-    await log.append(letters, 'note')
-    await failJobs(log, ['behind'])
     clock.advance(40 * dayMs)
     await limits['a trim by time']!(subject, dayMs)
-    assertEqual(await textsIn(log, letters), ['note', 'behind'])
+    assertEqual(await textsIn(log, letters), [])
+  })
+}
+
+function otherEventTests({ test }: Suite): void {
+  for (const name of ['a retention', 'a trim by time']) {
+    test(`go in ${name} with the old events before them`, { needs }, async (subject) => {
+      const { log, clock } = subject
+      await failJobs(log, ['first'])
+      await log.append(letters, 'note')
+      await log.append('other', 'named')
+      await giveUp(log, 'other', 1, 'mailer', { deadLetter: letters })
+      await failJobs(log, ['behind'])
+      clock.advance(40 * dayMs)
+      await failJobs(log, ['young'])
+      await limits[name]!(subject, dayMs)
+      assertEqual(await textsIn(log, letters), ['young'])
+    })
+  }
+
+  test("differ from those in a topic that 'deadLetter' names", { needs }, async (subject) => {
+    const { log, clock } = subject
+    await log.setRetention('s/1', { ageMs: dayMs })
+    await failJobs(log, ['kept'], { deadLetter: letters })
+    await settle(log, 0, 'discard')
+    clock.advance(40 * dayMs)
+    await limits['a retention']!(subject, dayMs)
+    assertEqual([await textsIn(log, 's/1'), await textsIn(log, letters)], [[], ['kept']])
+  })
+
+  test('expire after an import of their events', { needs }, async (subject) => {
+    const { log, clock, inProcess } = subject
+    await log.setRetention('s/1', { ageMs: 30 * dayMs })
+    const origin = { topic: 's/1', id: '1', sequence: 1, consumer: 'gone', attempts: 1 }
+    const metadata = { deadLetter: { ...origin, isDefault: true } } as const
+    await log.append('s/1', 'original')
+    await log.append(letters, { payload: 'imported', metadata }, { keepRecords: true })
+    for (const left of [['imported'], []]) {
+      clock.advance(20 * dayMs)
+      await inProcess.enforceRetention()
+      assertEqual(await textsIn(log, letters), left)
+    }
+  })
+
+  test("expire with a prefix whose 'deadLetter' has such a name", { needs }, async (subject) => {
+    const { log, clock } = subject
+    await failJobs(log, ['a'], { deadLetter: 's/dead-letters' })
+    clock.advance(3 * dayMs)
+    await limits['an expiry']!(subject, dayMs)
+    assertEqual(await log.topics({ deadLetters: true }), [])
   })
 }
 
 function deletionTests({ test }: Suite): void {
-  test('are deleted with their topic, which is in use until they are finished', async ({ log }) => {
+  test('are removed with their topic, which is in use until they are finished', async ({ log }) => {
     await failJobs(log, ['a'])
     await giveUp(log, letters, 1, 'alerts', { hold: false })
     await assertRejects('GOETHE_CONFLICT', log.deleteTopic('s/1', { ifUnused: true }))
     await log.deleteTopic('s/1')
-    assertEqual(await log.topics({ deadLetters: true }), [])
+    assertEqual(await log.read('*', { deadLetters: true }).toArray(), [])
+  })
+
+  test('reach their consumer again after a deletion of their topic', async ({ log }) => {
+    await failJobs(log, ['before'])
+    const alerts = log.consumer(letters, 'alerts')
+    const deliveries = iterate(alerts)
+    await (await nextOf(deliveries)).ack()
+    await log.deleteTopic('s/1')
+    await failJobs(log, ['after'])
+    assertEqual((await nextOf(deliveries)).event.text(), 'after')
+    await alerts.close()
   })
 }
 

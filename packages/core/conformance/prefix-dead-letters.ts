@@ -45,7 +45,7 @@ export function prefixReadTests({ test }: Suite): void {
     assertEqual([await count('*'), await count('*', true), await count(prefix, true)], [3, 5, 5])
     assertEqual(
       [await count({ prefix: letters }), await count({ prefix: 'order-1/' }, true)],
-      [2, 0],
+      [2, 2],
     )
     const buckets = await log.histogram('*')
     assertEqual(
@@ -54,6 +54,18 @@ export function prefixReadTests({ test }: Suite): void {
     )
     assertEqual(await log.topics({ limit: 2 }), ['order-1', 'order-2'])
     assertEqual(await log.topics({ deadLetters: true, limit: 2 }), ['order-1', letters])
+  })
+
+  test('belong to each prefix of their name in a list and in a redaction', async ({ log }) => {
+    const [own, mark] = ['app/dead-letters', { tags: ['person:ada'] }]
+    const erasures = [{}, { since: '2020-01-01', until: 'now' }]
+    for (const erasure of erasures) {
+      await log.append(own, { payload: 'Ada', ...mark }, { keepRecords: true, time: '2021-01-01' })
+      const options = { ...erasure, match: mark, reason: 'asked', keepTags: [] }
+      assertEqual(await log.redact({ prefix: 'app/' }, options), { count: 1 })
+    }
+    assertEqual(await log.topics({ prefix: 'app/' }), [])
+    assertEqual(await log.topics({ prefix: 'app/', deadLetters: true }), [own])
   })
 
   test("are erased by a redaction of '*' or of a prefix", async ({ log }) => {

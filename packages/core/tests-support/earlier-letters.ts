@@ -1,4 +1,4 @@
-/** The default dead letters that release 0.14 has stored go no sooner after an upgrade, and lose their copied retention. */
+/** The default dead letters that release 0.14 has stored go no sooner after an upgrade. */
 import { expect } from 'vitest'
 import { giveUp } from '../conformance/give-up.js'
 import type { EventLogApi } from '../src/contract/api/api.js'
@@ -8,7 +8,7 @@ type Log = EventLogApi & { enforceRetention(): Promise<void> }
 
 const dayMs = 86_400_000
 
-/** `upgrade` closes the `old` log, and opens it with this release. */
+/** `upgrade` opens the `old` log with this release, or restores its backup. */
 export async function assertEarlierLettersStay(
   old: Log,
   clock: ReturnType<typeof manualClock>,
@@ -29,16 +29,21 @@ export async function assertEarlierLettersStay(
   await old.setRetention('own/dead-letters', { ageMs: 90 * dayMs })
 
   await using log = await upgrade()
+  // The letters must follow a longer retention too.
+  await log.setRetention('aged', { ageMs: 35 * dayMs })
   const lettersAfter = async (days: number) => {
     clock.advance(days * dayMs)
     await log.enforceRetention()
     return Promise.all(topics.map((topic) => log.describe(`${topic}/dead-letters`)))
   }
-  expect((await lettersAfter(0)).map(({ retention }) => retention)).toEqual([
-    null,
-    null,
-    { ageMs: 90 * dayMs },
-  ])
-  expect((await lettersAfter(29)).map(({ count }) => count)).toEqual([2, 2, 2])
+  expect((await lettersAfter(34)).map(({ count }) => count)).toEqual([2, 2, 2])
   expect((await lettersAfter(2)).map(({ count }) => count)).toEqual([0, 2, 2])
+}
+
+/** Puts a backup of one log into another, and returns that. */
+export async function restored<Target extends Log>(source: Log, target: Target): Promise<Target> {
+  const chunks: Uint8Array[] = []
+  await source.exportTo(new WritableStream({ write: (one) => void chunks.push(one.slice()) }))
+  await target.importFrom(ReadableStream.from(chunks))
+  return target
 }

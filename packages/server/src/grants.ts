@@ -1,8 +1,9 @@
-/** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. Both cover the dead letters of their topics. */
+/** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. Dead letters have the permissions of their topic, except for appends. */
 import {
   type CheckedTopics,
   isLetterTopic,
   letterTopicOf,
+  lettersEnd,
   nameBytes,
   prefixCovers,
   sourceOf,
@@ -14,7 +15,8 @@ export type TopicPattern = { topic: string } | { prefix: string }
 
 /** True if a grant gives the right in this topic. */
 export function allows(grants: readonly Grant[], right: Right, topic: string): boolean {
-  return grants.some(({ topics, rights }) => rights.includes(right) && matches(topics, topic))
+  const test = right === 'append' ? matchesName : matches
+  return grants.some(({ topics, rights }) => rights.includes(right) && test(topics, topic))
 }
 
 /**
@@ -77,21 +79,21 @@ export function patternsOf(grants: readonly Grant[], rights: readonly Right[]): 
   return [...widest.map((prefix) => ({ prefix })), ...names.map((topic) => ({ topic }))]
 }
 
-/** The patterns of `patternsOf`, and the dead letters of each topic that a grant names. Such a name may lie within a prefix. */
+/** The patterns of `patternsOf`, with the dead letters of each topic that a grant names. */
 export function patternsWithLetters(
   grants: readonly Grant[],
   rights: readonly Right[],
 ): TopicPattern[] {
-  const names = grants
-    .filter((grant) => grant.rights.some((right) => rights.includes(right)))
-    .flatMap(({ topics }) =>
-      isPrefixPattern(topics) || !canMatch(topics) ? [] : [topics, letterTopicOf(topics)],
-    )
-  const prefixes = patternsOf(grants, rights).filter((pattern) => 'prefix' in pattern)
-  const others = [...new Set(names)].filter(
-    (name) => !prefixes.some(({ prefix }) => covers(name, prefix)),
-  )
-  return [...prefixes, ...others.map((topic) => ({ topic }))]
+  const ofLetters = grants
+    .filter(({ topics }) => !isPrefixPattern(topics) && canMatch(topics))
+    .map((grant) => ({ ...grant, topics: letterTopicOf(grant.topics) }))
+  return patternsOf([...grants, ...ofLetters], rights)
+}
+
+/** False if the prefix is like `jobs/`, and the grants do not let the caller read `jobs/dead-letters`. */
+export function readsAllLetters(grants: readonly Grant[], prefix: string): boolean {
+  const start = prefix.slice(0, Math.max(prefix.lastIndexOf('/'), 0)) + lettersEnd
+  return !start.startsWith(prefix) || allows(grants, 'read', start)
 }
 
 function matches(pattern: string, topic: string): boolean {
@@ -100,6 +102,14 @@ function matches(pattern: string, topic: string): boolean {
   return (
     isLetterTopic(topic) && (letterTopicOf(pattern) === topic || matches(pattern, sourceOf(topic)))
   )
+}
+
+function matchesName(pattern: string, topic: string): boolean {
+  return isPrefixPattern(pattern) ? startsWith(topic, prefixOf(pattern)) : pattern === topic
+}
+
+function covers(topic: string, prefix: string): boolean {
+  return startsWith(topic, prefix) && prefixCovers(prefix, topic)
 }
 
 /** Only the last character is special: elsewhere, `*` is part of the name. */
@@ -115,8 +125,8 @@ function prefixOf(pattern: string): string {
  * Compares like the bytes of names do: half of a surrogate pair is no prefix of the whole
  * character.
  */
-function covers(topic: string, prefix: string): boolean {
-  return prefixCovers(prefix, topic) && !/[\ud800-\udbff]$/.test(prefix)
+function startsWith(topic: string, prefix: string): boolean {
+  return topic.startsWith(prefix) && !/[\ud800-\udbff]$/.test(prefix)
 }
 
 /** False for a pattern that no topic name can match. */

@@ -54,6 +54,18 @@ describe.skipIf(!hasLastRelease()).each(cases)('a newer $newer over $way', ({ wa
     expect(await log.history({ of: 'orders', includes: point })).toMatchObject({ includes: true })
   })
 
+  test('lists and exports dead letters as it does with a server of its own release', async () => {
+    const letters = 'orders/dead-letters'
+    for await (const { nack } of log.consumer('orders', 'mailer')) {
+      await nack({ permanent: true })
+      break
+    }
+    expect(await log.topics()).toEqual(newer === 'client' ? ['orders'] : ['orders', letters])
+    if (newer === 'client') expect(await log.topics({ deadLetters: true })).toContain(letters)
+    const exported = await log.read('*', { deadLetters: true }).toArray()
+    expect(exported.map(({ topic }) => topic)).toContain(letters)
+  })
+
   test('moves a cursor with a query', async () => {
     const cursor = log.cursor('orders', 'reader', { match })
     expect(await cursor.lag()).toBe(1)

@@ -1,6 +1,9 @@
 import { manualClock } from '@goethe/core/testing'
 import { test } from 'vitest'
-import { assertEarlierLettersStay } from '../../../packages/core/tests-support/earlier-letters.js'
+import {
+  assertEarlierLettersStay,
+  restored,
+} from '../../../packages/core/tests-support/earlier-letters.js'
 import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
 import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
 import { loadLastRelease, today } from './versions.js'
@@ -13,4 +16,13 @@ test.skipIf(!hasLastRelease())('the dead letters of the last release go no soone
     await old.close()
     return today.openLog(folder.path, options)
   })
+})
+
+test.skipIf(!hasLastRelease())('those in its backup go no sooner', async () => {
+  await using folder = await tempFolder()
+  const options = { clock: manualClock(), retentionIntervalMs: 1e12 }
+  await using old = await (await loadLastRelease()).openLog(`${folder.path}/old`, options)
+  await assertEarlierLettersStay(old, options.clock, async () =>
+    restored(old, await today.openLog(`${folder.path}/new`, options)),
+  )
 })

@@ -73,7 +73,7 @@ export function deadLettersCommand(shell: Shell): Command {
     details: [
       `A consumer turns an event into a dead letter when its last attempt fails. It goes to
 TOPIC/dead-letters, unless the consumer names another topic. TOPIC stands for it too. 'prefix*' stands
-for those of all topics with that prefix, in the order of their names, and '*' for all of them.
+for each TOPIC/dead-letters with that prefix, in the order of their names, and '*' for all of them.
 The list has those not yet retried or discarded, each with its original event, its
 consumer, its attempts and its last error. --json prints whole events, as goethe read does; these
 facts and the stack are in metadata.deadLetter.

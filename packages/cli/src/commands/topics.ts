@@ -23,7 +23,7 @@ export function topicsCommand(shell: Shell): Command {
     'List the topics with their number of events, size, times and last arrival.',
   )
     .option('-p, --prefix <text>', 'list only topics whose names start with this text')
-    .option('--dead-letters', 'also list each TOPIC/dead-letters of these topics')
+    .option('--dead-letters', 'also list each TOPIC/dead-letters')
     .option('--names', 'print only the names, one per line')
     .action(async (options: Options) => {
       const { output, signal } = shell

@@ -25,7 +25,7 @@ interface WaitingLetters {
   readonly returned: number
 }
 
-/** The default dead-letter topics of the topics with a prefix, by name. */
+/** The default dead-letter topics with a prefix, by name. */
 export async function letterTopics(log: EventLogApi, prefix: string): Promise<string[]> {
   const topics: string[] = []
   for await (const page of topicPages(log, prefix, true)) topics.push(...page.filter(isLetterTopic))

@@ -1,6 +1,6 @@
 /** Counts the dead letters that may go with a trim, so that the command can announce them. */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
-import { letterTopicOf, originOf } from '@goethe/core/internal'
+import { followsSource, letterTopicOf, originOf } from '@goethe/core/internal'
 import type { Removal } from './removal.js'
 
 /** The letters at the start of `SOURCE/dead-letters` whose originals are gone after the removal. Open ones may stay. */
@@ -11,8 +11,9 @@ export async function countDueLetters(
 ): Promise<number> {
   const topic = letterTopicOf(source)
   try {
-    if ((await log.describe(topic)).retention !== null) return 0
-    const goneThrough = (await log.describe(source)).last.sequence - left
+    const [{ retention }, own] = await Promise.all([log.describe(topic), log.describe(source)])
+    if (retention !== null && !followsSource(retention, own.retention)) return 0
+    const goneThrough = own.last.sequence - left
     let count = 0
     for await (const letter of log.read(topic)) {
       const origin = originOf(letter)

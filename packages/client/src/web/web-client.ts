@@ -50,7 +50,6 @@ import type {
   TrimResult,
   WaitingEvent,
 } from '@goethe/core'
-import { isGoetheError } from '@goethe/core'
 import {
   type CursorOwner,
   DeclaredHolds,
@@ -348,13 +347,7 @@ export class WebClient implements BasicLogApi {
   async #pageOfTopics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
     const query = { ...checkTopics(options) }
-    try {
-      return (await this.#call<{ topics: string[] }>({ path: '/topics', query })).topics
-    } catch (error) {
-      // A server of release 0.14 refuses the option, and always lists the dead letters.
-      if (!query.deadLetters || !isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')) throw error
-      return await this.#pageOfTopics({ ...options, deadLetters: false })
-    }
+    return (await this.#call<{ topics: string[] }>({ path: '/topics', query })).topics
   }
 
   async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {

@@ -1,6 +1,7 @@
 /** Finds where a trim would stop. */
 import {
   isTimePosition,
+  followsSource,
   letterTopicOf,
   textOfTime,
   trimPositionOfText,
@@ -37,7 +38,11 @@ export async function previewTrim(
   }
   const past = notAhead(value, now)
   const letters = await describeTopic(letterTopicOf(topic), options)
-  const lettersBefore = letters?.count && !letters.retention ? textOfTime(past, true) : undefined
+  const lettersBefore =
+    letters?.count &&
+    (!letters.retention || followsSource(letters.retention, description.retention))
+      ? textOfTime(past, true)
+      : undefined
   const time = lettersBefore ? past : value
   const end = await sequenceOfTime(topic, time, options)
   const removal = { lettersBefore, ...(await removalOf(description, { end, now }, options)) }

@@ -1,5 +1,5 @@
 /** Finds the topics in which a consumer may have dead letters. */
-import { isLetterTopic, letterTopicOf } from '@goethe/core/internal'
+import { letterTopicOf, lettersEnd } from '@goethe/core/internal'
 import type { Cursor } from './answers.js'
 import { isOverSeveral, prefixOf, topicsOf } from './cursors.js'
 import { pathOf } from './path.js'
@@ -10,7 +10,7 @@ const pageSize = 1000
 
 /** Whether each of the consumer's topics has its own dead-letter topic, and it may have more than one. */
 export function hasSpreadLetters(cursor: Cursor): boolean {
-  return isOverSeveral(cursor) && isLetterTopic(cursor.lastDeadLetter?.topic ?? '')
+  return isOverSeveral(cursor) && cursor.lastDeadLetter?.topic.endsWith(lettersEnd) === true
 }
 
 /** Names the topics of `letterTopicsOf` in a sentence. */
@@ -25,14 +25,14 @@ export async function letterTopicsOf(cursor: Cursor): Promise<string[]> {
   const prefix = prefixOf(cursor)
   for (const start of prefix === undefined ? topicsOf(cursor).map(letterTopicOf) : [prefix]) {
     for await (const topic of topicsWith(start))
-      if (isLetterTopic(topic) && may('admin', topic)) topics.add(topic)
+      if (topic.endsWith(lettersEnd) && may('admin', topic)) topics.add(topic)
   }
   return [...topics]
 }
 
 async function* topicsWith(prefix: string): AsyncGenerator<string> {
   for (let after: string | undefined; ;) {
-    const path = pathOf(['v1', 'topics'], { prefix, after, deadLetters: true, limit: pageSize })
+    const path = pathOf(['v1', 'topics'], { prefix, after, limit: pageSize })
     const { topics } = await call<{ topics: string[] }>(path)
     yield* topics
     if (topics.length < pageSize) return

@@ -33,14 +33,11 @@ export function TopicList({ notice }: { notice: JSX.Element }): JSX.Element {
   const { query } = route.use()
   const search = query['search'] ?? ''
   const page = numberIn(query['page']) ?? 1
-  const all = useAnswer<Names>(
-    pathOf(['v1', 'topics'], { deadLetters: true, limit: namesMax }),
-    refresh,
-  )
+  const all = useAnswer<Names>(pathOf(['v1', 'topics'], { limit: namesMax }), refresh)
   const hasMore = all.result?.next !== undefined
   const found = useAnswer<Names>(
     hasMore && search !== ''
-      ? pathOf(['v1', 'topics'], { prefix: search, deadLetters: true, limit: namesMax })
+      ? pathOf(['v1', 'topics'], { prefix: search, limit: namesMax })
       : undefined,
     refresh,
   )

@@ -29,11 +29,17 @@ declare
   e goethe.stored_events;
   stored record;
   source text := split_part(letter->>'originTopics', E'\t', 1);
+  is_default boolean := jsonb_exists(letter, 'isDefault');
+  is_first boolean := not exists (select from goethe.topics where topic = letter->>'topic');
 begin
   select * into e
   from goethe.stored_events
   where id = event_id;
   if not found then return; end if;
+  -- A copied retention would remove this letter despite its hold.
+  if is_default and goethe.retention_of(letter->>'topic') is not null then
+    perform goethe.mark_following_letters(source, letter->>'topic');
+  end if;
   -- An event is [type, tags, metadata, offset, length, origin topics, origin ids]. The hidden tags
   -- sort before ' ', and stay behind.
   stored := goethe.store_now(
@@ -51,6 +57,12 @@ begin
   -- The last column is `is_settled`.
   insert into goethe.letters
   values (letter->>'topic', stored.id, stored.sequence, c.consumer, c.topics, source, false);
+  -- A worker of release 0.14 expects its default letters to follow their topic.
+  if is_first and is_default and not goethe.is_default_letter(letter->>'metadata') then
+    update goethe.topics
+    set retention = goethe.orphan_mark()
+    where topic = letter->>'topic' and retention is null;
+  end if;
 end $$;
 
 -- The cursors of a consumer's name that have a position and read a topic.

@@ -6,7 +6,8 @@
 --
 -- With `skips_copies`, a search leaves out the dead letters of events in the same topics, and a
 -- server's records about other topics. With that or `skips_letters`, its prefix does not select
--- the dead letters of its topics. Only a dead letter has `origin_topics`.
+-- any `TOPIC/dead-letters`. If `skips_copies` is false, it selects those of its own topics, as for
+-- `ownLetters` in core. Only a dead letter has `origin_topics`.
 
 -- Whether a prefix selects a topic; see letter-names.ts in core. A `TOPIC/dead-letters` is selected
 -- by its whole name, or `with_letters` together with its topic.
@@ -29,8 +30,12 @@ $$;
 create function goethe.has_topic(s goethe.search, topic text) returns boolean
 language sql immutable as $$
   select (s.topics is null or topic = any (s.topics))
-    and (s.prefix is null or goethe.prefix_selects(
-      s.prefix, topic, s.skips_copies is not true and s.skips_letters is not true))
+    and case
+      when s.prefix is null then true
+      when s.skips_copies or s.skips_letters then goethe.prefix_selects(s.prefix, topic, false)
+      when not s.skips_copies then goethe.prefix_selects(s.prefix, topic, true)
+      else starts_with(topic, s.prefix)
+    end
 $$;
 
 create function goethe.has_any_topic(s goethe.search, topics text[]) returns boolean

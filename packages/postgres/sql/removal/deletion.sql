@@ -45,6 +45,7 @@ end $$;
 -- lock.
 create function goethe.drop_topic(of_topic text, now bigint) returns void language plpgsql as $$
 begin
+  perform goethe.mark_following_letters(of_topic, of_topic || '/dead-letters');
   delete from goethe.topics
   where topic = of_topic;
   if found then perform goethe.note_deletion(of_topic, now); end if;

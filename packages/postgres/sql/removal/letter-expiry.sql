@@ -2,18 +2,79 @@
 -- letter-expiry.ts in core has the same rule.
 --
 -- No letter goes before its original. Then a finished one goes at once. An open one has the hold of
--- its consumer, and goes only for the age of its original or for the limit of bytes. A letter from
--- before the upgrade from release 0.14 goes no sooner than it did there: only for its own age, or
--- for the limit of bytes.
+-- its consumer, and goes only for the age of its original or for the limit of bytes.
+--
+-- An event without `isDefault`, such as a letter of release 0.14, goes only for its own age or for
+-- the limit of bytes. Unless `follows_source` holds, it also waits for a default letter behind it,
+-- because a program may keep its own events there.
 
--- Whether a consumer holds its open dead letter of an event. Bounded holds keep only those of the
--- events after `bound_id`.
-create function goethe.holds_letter(l goethe.letters, origin_id bigint, bound_id bigint)
+-- The `deadLetter` in the metadata of an event. The error may have text that jsonb refuses.
+create function goethe.origin_of(metadata text) returns jsonb language sql stable as $$
+  select goethe.json_of(convert_to(
+    regexp_replace(metadata, '\\u(0000|[dD][89a-fA-F]..)', '\\ufffd', 'g'), 'UTF8'))->'deadLetter'
+$$;
+
+create function goethe.is_default_letter(metadata text) returns boolean language sql stable as $$
+  select coalesce(goethe.origin_of(metadata)->'isDefault' = 'true', false)
+$$;
+
+-- See `followingMark` and `followsSource` in core.
+create function goethe.orphan_mark() returns jsonb language sql immutable as $$
+  select '{"count": 9007199254740990}'::jsonb
+$$;
+
+create function goethe.letter_retention(source jsonb) returns jsonb language sql stable as $$
+  select nullif(
+    jsonb_strip_nulls(jsonb_build_object('ageMs', source->'ageMs', 'bytes', source->'bytes')), '{}')
+$$;
+
+create function goethe.follows_source(letters jsonb, source jsonb) returns boolean
+language sql stable as $$
+  select coalesce(letters @> goethe.orphan_mark(), false)
+    or letters is not distinct from goethe.letter_retention(source)
+$$;
+
+-- See following-letters.ts in core. The caller holds the log's lock.
+create function goethe.mark_following_letters(source text, letters text) returns void
+language plpgsql as $$
+declare
+  t goethe.topics := (select x from goethe.topics x where x.topic = letters);
+begin
+  if t.topic is null or t.retention = goethe.orphan_mark() then return; end if;
+  perform goethe.mark_following_letters(letters, letters || '/dead-letters');
+  update goethe.topics
+  set retention = goethe.orphan_mark(), held_by = '', due_at = 0
+  where topic = letters
+    and goethe.follows_source(t.retention, goethe.retention_of(source))
+    and coalesce(
+      (select not goethe.is_default_letter(e.metadata)
+       from goethe.stored_events e
+       where e.topic = any (array[letters]) and e.id > t.trimmed_id
+       order by e.topic, e.id
+       limit 1),
+      t.retention is not null);
+end $$;
+
+-- Whether a dead letter is neither retried, discarded nor redacted. An imported one has no row in
+-- `letters` until it is settled.
+create function goethe.is_open_letter(e goethe.stored_events) returns boolean
+language sql stable as $$
+  select not goethe.is_redacted(e)
+    and not exists (
+      select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled)
+$$;
+
+-- Whether a consumer holds its open dead letter. Bounded holds keep only those of the events after
+-- `bound_id`.
+create function goethe.holds_letter(e goethe.stored_events, bound_id bigint)
 returns boolean language plpgsql stable as $$
 declare
-  owner goethe.cursors := goethe.owner_of(l.consumer, l.consumer_topics, l.origin_topic);
+  origin jsonb := goethe.origin_of(e.metadata);
+  source text := e.origin_topics[1];
+  owner goethe.cursors := goethe.owner_of(
+    origin->>'consumer', coalesce(origin->>'consumerTopics', source), source);
 begin
-  return coalesce(owner.hold or (owner.bounded_hold and origin_id > bound_id), false);
+  return coalesce(owner.hold or (owner.bounded_hold and e.origin_ids[1] > bound_id), false);
 end $$;
 
 -- A consumer that has yet to handle a retried dead letter in a topic, or that holds an open one.
@@ -22,19 +83,21 @@ language plpgsql stable as $$
 begin
   return coalesce(
     goethe.replay_holder(of_topic),
-    (select l.consumer
-     from goethe.letters l,
-       lateral (
-         select origin_ids[1] as origin_id, goethe.is_redacted(stored) as is_redacted
-         from goethe.stored_events stored
-         where stored.id = l.id
-         offset 0) e
-     where l.topic = of_topic
-       and not l.is_settled
-       and not e.is_redacted
-       and goethe.holds_letter(l, e.origin_id, bound_id)
+    (select goethe.origin_of(e.metadata)->>'consumer'
+     from goethe.stored_events e
+     where e.topic = any (array[of_topic])
+       and e.id > goethe.gone_through(of_topic)
+       and e.origin_topics is not null
+       and goethe.is_open_letter(e)
+       and goethe.holds_letter(e, bound_id)
+     order by e.topic, e.id
      limit 1));
 end $$;
+
+create function goethe.text_of_time(at bigint) returns text language sql stable as $$
+  select to_char(
+    to_timestamp(at / 1000000 / 1000.0) at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
+$$;
 
 -- Whether an event is too old for a request of `trim`. `at` is its time as ISO text if it is out of
 -- order. Such texts sort like their times, and no value from an import can make that fail.
@@ -42,9 +105,7 @@ create function goethe.is_too_old(id bigint, at text, request jsonb) returns boo
 language sql stable as $$
   select coalesce(bool_or(id <= last_id and case
     when at is null then id <= last_time
-    else last_time > 0 and at collate "C" <= to_char(
-      to_timestamp(last_time / 1000000 / 1000.0) at time zone 'UTC',
-      'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
+    else last_time > 0 and at collate "C" <= goethe.text_of_time(last_time)
   end), false)
   from (
     values
@@ -53,57 +114,62 @@ language sql stable as $$
       ((request->>'lateId')::bigint, (request->>'lateTime')::bigint)) bounds (last_id, last_time)
 $$;
 
--- The id through which a request of `trim` may remove the dead letters of { lettersOf }. It looks
--- at `count_max` of them. { letterBytes } is the limit of bytes.
+-- The id through which a request of `trim` may remove the dead letters of { lettersOf }. It stops
+-- once `count_max` may go, and changes nothing. { letterBytes } is the limit of bytes.
 create function goethe.last_expired_letter(t goethe.topics, request jsonb, count_max int)
 returns bigint language plpgsql stable as $$
 declare
   source goethe.topics := (select s from goethe.topics s where s.topic = request->>'lettersOf');
-  -- Core's limits.ts lets an id be a minute ahead. Null means that release 0.14 still runs.
-  last_earlier_id bigint := (
-    select case when upgraded_at = 0 then 0 else upgraded_at + 60 * 1000000000::bigint end
-    from goethe.retention_clock);
+  is_followed boolean := goethe.follows_source(
+    t.retention, goethe.retention_of(request->>'lettersOf'));
   bound_id bigint := coalesce(
     (request->>'holdBoundId')::bigint, goethe.hold_bound_at(goethe.now(request)));
   bytes_left bigint := (goethe.topic_end(t.topic, goethe.last_id())).bytes - t.trimmed_bytes;
   through bigint := t.trimmed_id;
-  e record;
-  l goethe.letters;
+  count int := 0;
+  e goethe.stored_events;
+  is_letter boolean;
+  is_default boolean;
   is_deleted boolean;
-  is_earlier boolean;
+  is_part boolean;
   is_beyond_bytes boolean;
   is_expired boolean;
 begin
-  if t.retention is not null then return through; end if;
+  if t.retention is not null and not is_followed then return through; end if;
   for e in
-    select id, origin_topics[1] as origin_topic, origin_ids[1] as origin_id, metadata,
-      octet_length(payload) as size, goethe.is_redacted(stored) as is_redacted
-    from goethe.stored_events stored
+    select *
+    from goethe.stored_events
     where topic = any (array[t.topic]) and id > t.trimmed_id
     order by topic, id
-    limit count_max
   loop
-    -- Release 0.14 has let programs keep other events under that name.
-    exit when e.origin_topic is distinct from request->>'lettersOf';
-    is_deleted := source.topic is null or e.origin_id < source.first_id;
-    exit when not is_deleted and e.origin_id > source.trimmed_id;
-    bytes_left := bytes_left - greatest(e.size, 1);
+    is_letter := e.origin_topics[1] is not distinct from request->>'lettersOf';
+    is_deleted := source.topic is null or e.origin_ids[1] < source.first_id;
+    exit when is_letter and not is_deleted and e.origin_ids[1] > source.trimmed_id;
+    bytes_left := bytes_left - greatest(octet_length(e.payload), 1);
     is_beyond_bytes := coalesce(bytes_left >= (request->>'letterBytes')::bigint, false);
-    is_earlier := coalesce(e.id <= last_earlier_id, true) and not (is_deleted and e.is_redacted);
-    select * into l
-    from goethe.letters
-    where topic = t.topic and id = e.id;
-    if is_earlier or not (l.is_settled or e.is_redacted) then
-      is_expired := is_beyond_bytes or case
-        when is_earlier then goethe.is_too_old(e.id, null, request)
-        else goethe.is_too_old(e.origin_id, goethe.origin_time(e.metadata), request)
-      end;
-      exit when not is_expired;
-      exit when not (l.is_settled or e.is_redacted)
-        and goethe.holds_letter(
-          l, e.origin_id, case when is_beyond_bytes then e.origin_id else bound_id end);
+    is_default := is_letter and goethe.is_default_letter(e.metadata);
+    -- A deletion redacts its letters. Other letters without an original have come through an import.
+    is_part := is_letter and case when is_deleted then goethe.is_redacted(e) else is_default end;
+    is_expired := is_beyond_bytes or case
+      when is_part
+        then goethe.is_too_old(e.origin_ids[1], goethe.origin_of(e.metadata)->>'time', request)
+      else goethe.is_too_old(
+        e.id, goethe.text_of_time(nullif(goethe.time_of(e.id, e.tags), e.id)), request)
+    end;
+    if is_letter and goethe.is_open_letter(e) then
+      exit when not is_expired or goethe.holds_letter(
+        e, case when is_beyond_bytes then e.origin_ids[1] else bound_id end);
+    else
+      exit when not (is_expired or is_part);
     end if;
-    through := e.id;
+    count := count + 1;
+    -- Only a run of retention has { holdBoundId }.
+    if is_part or is_default
+      or (is_followed and (is_letter or jsonb_exists(request, 'holdBoundId')))
+    then
+      through := e.id;
+      exit when count >= count_max;
+    end if;
   end loop;
   return through;
 end $$;
@@ -113,7 +179,9 @@ create function goethe.limits_of(of_topic text) returns jsonb language plpgsql s
 declare
   own jsonb := goethe.retention_of(of_topic);
 begin
-  if own is not null or right(of_topic, 13) <> '/dead-letters' then return own; end if;
+  if not own @> goethe.orphan_mark() or right(of_topic, 13) <> '/dead-letters' then
+    return own;
+  end if;
   return goethe.limits_of(left(of_topic, -13));
 end $$;
 
@@ -131,15 +199,23 @@ declare
 begin
   if goethe.is_importing() then return '{"topics": [], "after": null}'; end if;
   for n in 1 .. (request->>'limit')::int loop
-    select topic, origin_topic
-    into after, source
-    from goethe.letters
-    where topic > after
+    select * into t
+    from goethe.topics
+    where topic > after and right(topic, 13) = '/dead-letters'
+    order by topic
+    limit 1;
+    after := t.topic;
+    exit when not found;
+    select origin_topics[1] into source
+    from goethe.stored_events
+    where topic = any (array[t.topic]) and id > t.trimmed_id
     order by topic, id
     limit 1;
-    exit when not found;
-    continue when right(after, 13) <> '/dead-letters';
-    t := (select x from goethe.topics x where x.topic = after);
+    continue when not found;
+    -- See `letterTopicOf` in core for the sources that the name does not tell.
+    if (octet_length(source) > 242 or after = '_' || source || '/dead-letters') is not true then
+      source := left(after, -13);
+    end if;
     limits := goethe.limits_of(source);
     continue when t.trimmed_id = goethe.last_expired_letter(
       t,

@@ -1,18 +1,5 @@
 -- Only the routines of version 7 call these, in a call that runs during the upgrade to version 8.
 
-create function goethe.letter_retention(source jsonb) returns jsonb language sql stable as $$
-  select null::jsonb
-$$;
-
-create function goethe.orphan_mark() returns jsonb language sql immutable as $$
-  select '{}'::jsonb
-$$;
-
-create function goethe.follows_source(letters jsonb, source jsonb) returns boolean
-language sql stable as $$
-  select false
-$$;
-
 create function goethe.pass_retention_on(letters text, before jsonb, after jsonb) returns void
 language plpgsql as $$
 begin

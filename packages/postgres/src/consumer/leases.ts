@@ -9,6 +9,7 @@ import {
   isOwedLastAttempt,
   isRedacted,
   letterTopicOf,
+  originOf,
   originalOf,
   retryDelayMs,
   storedAttributes,
@@ -122,7 +123,9 @@ export function burialOf(context: ConsumerContext, lease: Lease): Settlement | u
   const burial = { lease, action: 'bury', attempts: Math.max(attempt - 1, 1) } as const
   if (match !== undefined && !isMatch(match, stored.attributes)) {
     // A replayed dead letter returns to its topic, also if the consumer's attempts are endless.
-    const topic = isReplay ? { deadLetter: stored.topic } : letterTopicFor(context, lease)
+    const topic = isReplay
+      ? { deadLetter: stored.topic, isDefault: originOf(stored)?.isDefault }
+      : letterTopicFor(context, lease)
     return { ...burial, error: unwantedEventText, ...topic }
   }
   if (attempt <= maxAttempts) return undefined
@@ -137,7 +140,6 @@ function letterTopicFor(
 ): Pick<Settlement, 'deadLetter' | 'isDefault'> {
   if (deadLetter !== undefined) return { deadLetter }
   const source = (isReplay && originalOf(stored)) || stored
-  // Only version 7 of the schema needs `isDefault`, to copy the retention.
   return { deadLetter: letterTopicOf(source.topic), isDefault: true }
 }
 
@@ -150,7 +152,7 @@ export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlemen
   const { lease, action, attempts, delayMs, error, stack, deadLetter, isDefault } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
-  const givenUp = { ...name, attempts, error, stack }
+  const givenUp = { ...name, attempts, isDefault, error, stack }
   const { attributes } = deadLetterPart(eventOf(lease), deadLetter, givenUp)
   const [, , metadata, , , originTopics, originIds] = rowOf(attributes![0], 0, 0)
   const isWhole = !isRedacted(lease.stored.attributes)

@@ -9,6 +9,7 @@ export function searchOf(
 ): Search {
   const items = query === undefined ? [{}] : itemsOf(query)
   const only = items.length === 1 ? items[0]! : undefined
+  const isOwn = selector.type === 'prefix' && selector.hasLetters === 'own' && !skipsCopies
   return {
     topics:
       selector.type === 'topic'
@@ -21,7 +22,7 @@ export function searchOf(
     tags: only?.tags,
     // Each item replaces both fields of the one before.
     items: only ? undefined : items.map(({ types = null, tags = null }) => ({ types, tags })),
-    skips_copies: (skipsCopies && selector.type !== 'topic') || undefined,
+    skips_copies: isOwn ? false : (skipsCopies && selector.type !== 'topic') || undefined,
     skips_letters: selector.type === 'prefix' && !skipsCopies ? !selector.hasLetters : undefined,
   }
 }

@@ -27,7 +27,8 @@ export interface Search {
   readonly types?: readonly string[] | undefined
   readonly tags?: readonly string[] | undefined
   readonly items?: readonly object[] | undefined
-  readonly skips_copies?: true | undefined
+  /** With false, a prefix has only the dead letters of the topics that it selects. */
+  readonly skips_copies?: boolean | undefined
   readonly skips_letters?: boolean | undefined
   /** The search looks only at these events, in this order. */
   readonly ids?: readonly Id[] | undefined

@@ -24,7 +24,7 @@ const neverSent: Record<string, string[]> = {
 const storedWhole = ['retention', 'state', 'spans']
 
 /** The last release's schema reads these, and new processes may run on it. */
-const readByLastRelease = ['keepsTime', 'isDefault', 'letters']
+const readByLastRelease = ['keepsTime']
 
 const isOwn = ({ path }: TableKey): boolean => path.length === 1
 const textOf = ({ path }: TableKey): string => path.join('.')

@@ -133,7 +133,7 @@ async function idsOfPeriod(
   // The search sees only the events up to the last mark.
   await database.catchUp()
   const request = {
-    search: searchOf(checkSelector(topics), undefined, false),
+    search: searchOf(withLetters(checkSelector(topics)), undefined, false),
     after: '0',
     through: String(idMax),
     low: String(since === undefined ? beginOfTime : placeOfTime(nanoseconds(since))),

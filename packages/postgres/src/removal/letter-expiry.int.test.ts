@@ -1,6 +1,6 @@
 import { manualClock } from '@goethe/core/testing'
 import { describe, test } from 'vitest'
-import { assertEarlierLettersStay } from '../../../core/tests-support/earlier-letters.js'
+import { assertEarlierLettersStay, restored } from '../../../core/tests-support/earlier-letters.js'
 import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
 import { releasedSchemaSql } from '../../tests-support/released-schema.js'
 import { useBareDatabase } from '../../tests-support/test-database.js'
@@ -18,5 +18,22 @@ describe.skipIf(!hasReleasedEngine)('the dead letters of the last release', () =
       await upgradeSchema(database.pool, { schema })
       return openPostgresLog(database.pool, options)
     })
+  })
+
+  test('go no sooner after a restore', async () => {
+    const [schema, clock] = [database.newSchema(), manualClock()]
+    await database.pool.query(releasedSchemaSql(schema))
+    const options = { clock, retentionIntervalMs: 1e12 }
+    await using old = await released.openPostgresLog(database.pool, {
+      schema,
+      createSchema: false,
+      ...options,
+    })
+    await assertEarlierLettersStay(old, clock, async () =>
+      restored(
+        old,
+        await openPostgresLog(database.pool, { schema: database.newSchema(), ...options }),
+      ),
+    )
   })
 })

@@ -1,9 +1,8 @@
 /** Removes default dead letters after a run of retention, and after the deletion of their topic; see letter-expiry.sql. */
-import { boundedHoldMs, higher, letterTopicOf, unlessInUse } from '@goethe/core/engine'
+import { boundedHoldMs, higher, letterTopicOf } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { textOfId } from '../database/ids.js'
 import type { AnswerOf } from '../operations/index.js'
-import type { Erasures } from './erasures.js'
 import type { RetentionRun } from './retention-clock.js'
 import type { SharedTrims } from './shared-trims.js'
 import { trimTopic } from './trim.js'
@@ -36,21 +35,12 @@ export async function expireDueLetters(
   }
 }
 
-/** Call this after the deletion of `source`, which has redacted its letters. */
-export async function deleteLetters(
+/** Call this after the deletion of `source`, which has redacted its letters. Their topic stays for its consumers. */
+export async function removeLetters(
   context: LogContext,
   trims: SharedTrims,
-  erasures: Erasures,
   source: string,
 ): Promise<void> {
-  const { database } = context
-  const topic = letterTopicOf(source)
-  if (database.schemaVersion < 8) return
-  const letters = await database.ask('describe_topic', { topic })
-  if (letters?.retention !== null) return
-  const trimmed = await trimTopic(context, trims, topic, { lettersOf: source, throughId: 0n })
-  if (trimmed?.result.throughSequence !== letters.lastSequence) return
-  await erasures
-    .deleteTopic(topic, { lastId: BigInt(letters.lastId), ifUnused: true })
-    .then(() => deleteLetters(context, trims, erasures, topic), unlessInUse)
+  if (context.database.schemaVersion < 8) return
+  await trimTopic(context, trims, letterTopicOf(source), { lettersOf: source, throughId: 0n })
 }

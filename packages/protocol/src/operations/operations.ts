@@ -124,27 +124,20 @@ const table = {
   topics: operation('topics', methods.listTopics, {
     kind: 'read',
     request(options = {}) {
-      const {
-        prefix,
-        after = '',
-        limit,
-        trimmedAfter,
-        deletedAfter,
-        deadLetters,
-      } = checkTopics(options)
+      const { prefix, after = '', limit, trimmedAfter, deletedAfter } = checkTopics(options)
       return create(messages.ListTopicsRequestSchema, {
         prefix,
         after,
         limit,
         ...(trimmedAfter !== undefined && { trimmedAfter }),
         ...(deletedAfter !== undefined && { deletedAfter }),
-        ...(deadLetters && { deadLetters }),
       })
     },
-    async serve(log, { prefix, after, limit, trimmedAfter, deletedAfter, deadLetters }) {
+    async serve(log, { prefix, after, limit, trimmedAfter, deletedAfter }) {
       const topics = await log.topics({
         prefix,
-        ...(deadLetters && { deadLetters }),
+        // The client leaves them out, so one of release 0.14 gets all topics.
+        deadLetters: true,
         trimmedAfter,
         deletedAfter,
         limit: limit || listPageDefault,

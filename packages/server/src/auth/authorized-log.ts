@@ -65,6 +65,8 @@ import {
   isOfRemainingRuns,
   nameBytes,
   optionsToSchedule,
+  ownLetters,
+  selectedTopicPage,
 } from '@goethe/core/internal'
 import { reportRemainingRuns } from '@goethe/core/engine'
 import type { Grant, Identity, Right } from '../identity.js'
@@ -75,7 +77,14 @@ import type {
   ServedCursorOptions,
   ServedLog,
 } from '../store/served-log.js'
-import { allows, allowsAll, allowsSomewhere, patternsOf, patternsWithLetters } from '../grants.js'
+import {
+  allows,
+  allowsAll,
+  allowsSomewhere,
+  patternsOf,
+  patternsWithLetters,
+  readsAllLetters,
+} from '../grants.js'
 import { cursorsWithin, topicsWithin } from './visible-lists.js'
 import {
   seesWork,
@@ -173,9 +182,17 @@ class AuthorizedLog implements ServedLog {
     topics: ReadTopics,
     options?: ReadOptions,
   ): BlockReader<EventOf<Shape>> {
-    this.#checkSelector('read', checkReadTopics(topics))
+    const selector = checkReadTopics(topics)
+    this.#checkSelector('read', selector)
     if (typeof topics === 'string') this.#checkPosition(topics, options?.from)
-    return this.#log.read<Shape>(topics, options)
+    const isLimited =
+      options?.deadLetters === true &&
+      selector.type === 'prefix' &&
+      !readsAllLetters(this.#grants, selector.prefix)
+    return this.#log.read<Shape>(
+      topics,
+      isLimited ? { ...options, deadLetters: ownLetters } : options,
+    )
   }
 
   async seek(
@@ -204,7 +221,12 @@ class AuthorizedLog implements ServedLog {
   }
 
   async topics(options?: TopicsOptions): Promise<string[]> {
-    return topicsWithin(this.#log, patternsWithLetters(this.#grants, seesTopics), options)
+    const patterns = patternsWithLetters(this.#grants, seesTopics)
+    return selectedTopicPage(
+      options,
+      (page) => topicsWithin(this.#log, patterns, { ...page, deadLetters: true }),
+      (topic) => seesTopics.some((right) => allows(this.#grants, right, topic)),
+    )
   }
 
   async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {

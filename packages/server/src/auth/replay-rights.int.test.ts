@@ -68,6 +68,15 @@ onEachStore(({ isPostgres, startTestServer }) => {
       'users',
       letters,
     ])
+    const period = { since: '2020-01-01', deadLetters: true }
+    expect(await below.read({ prefix: 'users/' }, period).toArray()).toHaveLength(1)
+    expect(await as('users/*', letters).read({ prefix: 'users/' }, period).toArray()).toHaveLength(
+      2,
+    )
+    const writer = (topics: string) =>
+      authorized(log, { name: 'one', grants: [{ topics, rights: ['append', 'consume'] }] })
+    await expect(writer('users').append(letters, 'note')).rejects.toThrow("'append'")
+    await writer('users/*').consumer({ prefix: 'users/' }, 'named', { deadLetter: letters }).close()
     expect(await as('users').replayDeadLetters(letters)).toMatchObject({ count: 1 })
   })
 

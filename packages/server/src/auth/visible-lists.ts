@@ -1,17 +1,11 @@
 /**
  * Lists of topics and cursors, restricted to some patterns. Each pattern selects one range of the
- * log's own lists, and only dead letters may lie within another range. They are read one after the other, in the order
+ * log's own lists, and the ranges do not overlap. They are read one after the other, in the order
  * of the log's lists, until a page is full. Entries between the ranges are never read.
  * The cursors over several topics are one more range, which the log filters.
  */
 import type { CursorDescription, OwnCursorsOptions, TopicsOptions } from '@goethe/core'
-import {
-  checkCursors,
-  checkTopics,
-  nameOfPrefix,
-  prefixCovers,
-  prefixSelects,
-} from '@goethe/core/internal'
+import { checkCursors, checkTopics, nameOfPrefix } from '@goethe/core/internal'
 import type { ServedLog } from '../store/served-log.js'
 import type { TopicPattern } from '../grants.js'
 
@@ -31,19 +25,18 @@ export async function topicsWithin(
     .map((pattern) => ({ pattern, start: 'topic' in pattern ? pattern.topic : pattern.prefix }))
   const found: string[] = []
   for (const { pattern, start } of remaining(ranges, after)) {
-    const left = limit - found.filter((topic) => compareText(topic, start) < 0).length
-    if (left <= 0) break
+    const left = limit - found.length
+    if (left === 0) break
     if ('prefix' in pattern) {
       found.push(...(await log.topics({ prefix: start, after, ...filters, limit: left })))
       continue
     }
-    if (!(filters.deadLetters ? prefixCovers : prefixSelects)(prefix, start)) continue
     // A topic sorts before all longer names that start with its name, so it is the first result.
     const isPassed = after !== undefined && compareText(start, after) <= 0
     const [first] = isPassed ? [] : await log.topics({ prefix: start, ...filters, limit: 1 })
     if (first === start) found.push(first)
   }
-  return found.sort(compareText).slice(0, limit)
+  return found
 }
 
 /**
@@ -84,7 +77,7 @@ export async function cursorsWithin(
 function common(pattern: TopicPattern, prefix: string): TopicPattern | undefined {
   if ('topic' in pattern) return pattern.topic.startsWith(prefix) ? pattern : undefined
   if (pattern.prefix.startsWith(prefix)) return pattern
-  return prefixCovers(pattern.prefix, prefix) ? { prefix } : undefined
+  return prefix.startsWith(pattern.prefix) ? { prefix } : undefined
 }
 
 /** Returns the ranges in order, without those that end before `after`. */

@@ -1,7 +1,7 @@
 /** Read streams the stored blocks of a range, and ReadEvents its single events. */
 import type { Metadata, ServerDuplexStream } from '@grpc/grpc-js'
 import { GoetheError, type ReadOptions } from '@goethe/core'
-import type { BlockRange } from '@goethe/core/internal'
+import { type BlockRange, isWholeLog } from '@goethe/core/internal'
 import {
   type ReadMessage,
   boundsFromMessage,
@@ -180,7 +180,9 @@ function tailOf(
 }
 
 export function readOptions(request: messages.ReadRequest, signal: AbortSignal): ReadOptions {
-  const { match, reverse, limit, follow, deadLetters } = request
+  const { match, reverse, limit, follow } = request
+  const deadLetters =
+    request.deadLetters ?? (match.length === 0 && isWholeLog(readTopicsFromMessage(request.topics)))
   return {
     match: queryFromMessage(match),
     deadLetters,

@@ -365,7 +365,7 @@ export interface EventLogApi extends RetryApi {
    * Deletes a topic with its events, scheduled events, cursors, producers and settings. Cursors over several
    * topics stay. The next append creates a new topic that starts with sequence 1.
    *
-   * The log deletes `TOPIC/dead-letters` too, redacts the dead letters in other topics, and erases the old bytes as after `redact`.
+   * The log empties `TOPIC/dead-letters`, redacts the dead letters in other topics, and erases the old bytes as after `redact`.
    *
    * @example
    * const { lastId } = await log.append('scratch', 'a test')

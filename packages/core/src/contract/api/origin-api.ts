@@ -11,6 +11,8 @@ export interface DeadLetterOrigin {
   readonly attempts: number
   /** Only for a consumer of several topics: the name that stands for them; see `CursorApi.topic`. */
   readonly consumerTopics?: string | undefined
+  /** True for a default dead letter, which lasts as a part of its topic. Missing with the option `deadLetter`, and from release 0.14. */
+  readonly isDefault?: true | undefined
   /** Why the last attempt failed. Missing if the program gave no reason. */
   readonly error?: string | undefined
   /** The stack of that error, up to 4,000 characters. Missing if it had none. */

@@ -145,7 +145,7 @@ export interface ReadOptions extends ConsistencyOptions {
   /** Waits for new events after the stored ones. It cannot be combined with `reverse`. Default: false. */
   follow?: boolean | undefined
   /**
-   * Makes a prefix or '*' include the `TOPIC/dead-letters` of each of its topics. It cannot be combined with
+   * Makes a prefix or '*' include each `TOPIC/dead-letters` that starts with it. It cannot be combined with
    * `match`. Default: false.
    */
   deadLetters?: boolean | undefined

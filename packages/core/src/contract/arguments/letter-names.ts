@@ -17,6 +17,12 @@ export function prefixSelects(prefix: string, topic: string): boolean {
   return topic.startsWith(prefix) && (!isLetterTopic(topic) || topic === prefix)
 }
 
+/**
+ * As the value of `deadLetters`, this limits a read to the letters of the topics that its prefix selects. A server passes it
+ * for a caller who may read `jobs/*`, but not the letters of `jobs`.
+ */
+export const ownLetters = Symbol.for('goethe.ownLetters') as unknown as true
+
 /** Whether a prefix selects a topic, or the topic of which it is a part. */
 export function prefixCovers(prefix: string, topic: string): boolean {
   return (

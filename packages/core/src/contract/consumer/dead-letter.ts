@@ -14,6 +14,8 @@ interface GivenUp {
   /** The name of the consumer's topics. */
   topics: string
   attempts: number
+  /** True without the option `deadLetter`. */
+  isDefault?: boolean | undefined
   error: string | undefined
   /** The letter keeps it only together with `error`. */
   stack?: string | undefined
@@ -28,7 +30,7 @@ export function noAckText(timeoutMs: number): string {
 
 /** The append that sets an event aside, with its type, its tags and its metadata. */
 export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): AppendPart {
-  const { consumer, topics, attempts, error, stack } = given
+  const { consumer, topics, attempts, isDefault, error, stack } = given
   const { deadLetter: before, ...metadata } = event.metadata ?? {}
   const origin: DeadLetterOrigin = {
     topic: event.topic,
@@ -38,6 +40,7 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
     consumer,
     attempts,
     ...(isOverSeveral(topics) && { consumerTopics: topics }),
+    ...(isDefault && { isDefault }),
     ...(error !== undefined && { error, stack }),
     ...(before !== undefined && { before: keptOrigins(event) ?? before }),
   }

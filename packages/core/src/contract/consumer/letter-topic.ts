@@ -16,8 +16,8 @@ import { bytesOfText } from '../text/utf8.js'
 /** Somebody has lifted the retention, so the topic follows no source. */
 const liftedMark = Number.MAX_SAFE_INTEGER
 
-/** Release 0.14 has added this `count` to the limits that the letters of a deleted topic had from it. */
-export const orphanMark: number = liftedMark - 1
+/** With this `count`, all events of the topic follow its source, also those without `isDefault`. Release 0.14 knows it too. */
+export const followingMark: number = liftedMark - 1
 
 /** `TOPIC/dead-letters`. If that is too long, a hash stands for the end of the topic's name. */
 export function letterTopicOf(topic: string): string {
@@ -44,6 +44,13 @@ export async function meantLetterTopic(
   return last !== undefined && originOf(last) !== undefined ? topic : letters
 }
 
+/** The rule of release 0.14, which has copied the `ageMs` and `bytes` of a topic to its letters. `follows_source` in SQL does the same. */
+export function followsSource(letters: Retention | null, source: Retention | null): boolean {
+  const { count, ageMs, bytes } = letters ?? {}
+  if (count !== undefined) return count === followingMark
+  return ageMs === source?.ageMs && bytes === source?.bytes
+}
+
 /** What a log stores for `setRetention`. */
 export function retentionToStore(topic: string, retention: Retention | null): Retention | null {
   return retention ?? (isLetterTopic(topic) ? { count: liftedMark } : null)
@@ -52,6 +59,6 @@ export function retentionToStore(topic: string, retention: Retention | null): Re
 /** A retention as people should see it. */
 export function withoutMark(retention: Retention | null): Retention | null {
   const { count = 0, ...limits } = retention ?? {}
-  if (count < orphanMark) return retention
+  if (count < followingMark) return retention
   return Object.keys(limits).length > 0 ? limits : null
 }

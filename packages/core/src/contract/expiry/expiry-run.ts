@@ -43,7 +43,8 @@ export class ExpiryRun {
     if (!isComplete) for await (const topics of byName) await this.#visit(topics)
     if (deleteEmpty) {
       // A topic that a trim has emptied has no event by which a read could find it.
-      const trimmed = topicPages(this.#log, { prefix, trimmedAfter: 0n }, topicsInFlightMax)
+      const filter = { prefix, trimmedAfter: 0n, deadLetters: true }
+      const trimmed = topicPages(this.#log, filter, topicsInFlightMax)
       for await (const topics of trimmed) await this.#visit(topics)
     }
     if (this.#firstFailure === undefined) return this.#result

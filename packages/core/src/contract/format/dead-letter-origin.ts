@@ -57,7 +57,8 @@ function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
   const { topic, id, sequence, consumer, attempts, consumerTopics } = origin
   const time = originMsOf(origin) === undefined ? undefined : origin.time
   const before = isOrigin(origin.before) ? bare(origin.before) : undefined
-  return { topic, id, sequence, time, consumer, attempts, consumerTopics, before }
+  const isDefault = origin.isDefault === true || undefined
+  return { topic, id, sequence, time, consumer, attempts, consumerTopics, isDefault, before }
 }
 
 /**

@@ -8,7 +8,7 @@ import type { TopicSelector } from '../api/read-api.js'
 import type { ScheduledOptions } from '../api/schedule-api.js'
 import type { TopicsOptions } from '../api/topic-api.js'
 import type { WaitingEvent } from '../api/waiting-event.js'
-import { prefixCovers, prefixSelects } from '../arguments/letter-names.js'
+import { prefixSelects } from '../arguments/letter-names.js'
 import { checkTopics } from '../arguments/topics-options.js'
 import { listPageDefault, waitingPageBytesMax } from '../limits.js'
 import { type StarLog, checkLookUp } from './star-topics.js'
@@ -19,28 +19,31 @@ import { type StarLog, checkLookUp } from './star-topics.js'
  */
 const smallPagesMax = 8
 
+/** `pageOf` is as in `selectedTopicPage`. */
 export async function wholeTopicList(
   log: StarLog,
   options: TopicsOptions | undefined,
-  pageOf: (options?: TopicsOptions) => Promise<string[]>,
+  pageOf: (page: TopicsOptions) => Promise<string[]>,
 ): Promise<string[]> {
-  const topics = await wholeList(options, pageOf)
+  const topics = await wholeList(options, (page) => selectedTopicPage(page, pageOf))
   const { prefix, limit } = options ?? {}
   if (topics.length === 0 && limit === undefined && prefix) await checkLookUp(log, { prefix })
   return topics
 }
 
-/** For an engine, whose `pageOf` has every name with the prefix. It fills a page with the selected ones. */
+/** Fills a page with the selected names. `pageOf` has every name with the prefix, also those of dead letters. */
 export async function selectedTopicPage(
   options: TopicsOptions = {},
-  pageOf: (page: Omit<ReturnType<typeof checkTopics>, 'deadLetters'>) => Promise<string[]>,
+  pageOf: (page: TopicsOptions) => Promise<string[]>,
+  isVisible: (topic: string) => boolean = () => true,
 ): Promise<string[]> {
   const { deadLetters, ...page } = checkTopics(options)
-  const isSelected = deadLetters ? prefixCovers : prefixSelects
+  const isListed = (name: string): boolean =>
+    (deadLetters || prefixSelects(page.prefix, name)) && isVisible(name)
   const found: string[] = []
   for (let { after } = page; ;) {
     const names = await pageOf({ ...page, after })
-    found.push(...names.filter((name) => isSelected(page.prefix, name)))
+    found.push(...names.filter(isListed))
     if (names.length < page.limit || found.length >= page.limit) return found.slice(0, page.limit)
     after = names.at(-1)
   }

@@ -3,7 +3,7 @@ import type { DeleteTopicOptions } from '../api/topic-api.js'
 import { checkBoolean, checkOptions } from '../arguments/arguments.js'
 import { describeValue } from '../arguments/names.js'
 import { beyondAllIds } from '../arguments/position.js'
-import { ArgumentError, GoetheError, isGoetheError } from '../errors.js'
+import { ArgumentError, GoetheError } from '../errors.js'
 
 export interface DeleteConditions {
   readonly lastId: bigint | undefined
@@ -71,10 +71,4 @@ export function hasScheduledEvents(topic: string): GoetheError {
     `Topic '${topic}' was not deleted, because it has scheduled events; unschedule them, or delete the topic without 'ifUnused'`,
     { details: { topic } },
   )
-}
-
-/** For the deletion of an emptied `TOPIC/dead-letters` with its topic. It stays if somebody still uses it. */
-export function unlessInUse(error: unknown): void {
-  if (!isGoetheError(error, 'GOETHE_CONFLICT') && !isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND'))
-    throw error
 }

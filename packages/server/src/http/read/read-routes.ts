@@ -7,7 +7,7 @@ import {
   type ReadTopics,
   type TopicSelector,
 } from '@goethe/core'
-import { abortedError, isPeriod, logOrderKey } from '@goethe/core/internal'
+import { abortedError, isPeriod, isWholeLog, logOrderKey } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { followsFromPlace, idBeforeFollower } from '../../store/follower-start.js'
 import { continuityOf } from '../../store/read-continuity.js'
@@ -21,6 +21,7 @@ import { sendPage } from './event-page.js'
 import { checkLowStart } from './low-start.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
 import { type ReadParameters, exactRead, hasMovingStart } from './read-options.js'
+import { matchOf } from '../parameters/match.js'
 import { object, topicParams } from '../parameters/schemas.js'
 import {
   deadLettersProperty,
@@ -114,7 +115,8 @@ async function read(
   reply: FastifyReply,
   topics: ReadTopics,
 ): Promise<FastifyReply> {
-  const { query } = request
+  const query = { ...request.query }
+  if (isWholeLog(topics) && matchOf(query) === undefined) query.deadLetters ??= true
   const format = formatOf(request)
   const lastEventId = request.headers['last-event-id'] as string | undefined
   const stream = format === 'sse' ? { lastEventId } : undefined

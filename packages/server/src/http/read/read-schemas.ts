@@ -65,7 +65,7 @@ export const deadLettersProperty = {
   deadLetters: {
     type: 'boolean',
     description:
-      "Makes a prefix include the dead letters in each 'TOPIC/dead-letters' that it covers",
+      "Makes a prefix include the dead letters in each 'TOPIC/dead-letters' that starts with it. It is the default for the whole log without a query",
   },
 }
 

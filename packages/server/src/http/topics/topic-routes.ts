@@ -84,7 +84,6 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
       after?: string
       trimmedAfter?: string
       deletedAfter?: string
-      deadLetters?: boolean
       limit?: number
     }
   }>(
@@ -113,6 +112,7 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
       const deletedAfter = deleted === undefined ? undefined : BigInt(deleted)
       const topics = await logOf(request).topics({
         ...request.query,
+        deadLetters: true,
         limit,
         trimmedAfter,
         deletedAfter,

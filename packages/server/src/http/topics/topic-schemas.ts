@@ -21,7 +21,6 @@ export const topicsQuery = object({
     description:
       'Instead of the existing topics, those that were deleted with an event after this id',
   },
-  deadLetters: { type: 'boolean', description: 'Also each TOPIC/dead-letters of these topics' },
   prefix: { type: 'string' },
   after: { type: 'string', description: 'The last name of the previous page' },
   limit: { type: 'integer', minimum: 1, maximum: 10_000 },

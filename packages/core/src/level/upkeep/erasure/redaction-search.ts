@@ -7,6 +7,7 @@ import {
   type CheckedSelector,
   checkSelector,
   wholeLog,
+  withLetters,
 } from '../../../contract/arguments/position.js'
 import { isGoetheError } from '../../../contract/errors.js'
 import { type OrderedReadOptions, logOrderKey } from '../../../contract/read/exact-period.js'
@@ -48,7 +49,9 @@ export async function* eventsToRedact(
   }
   // A period ends at damage, so a plain read takes the rest.
   if (damage !== undefined) {
-    for await (const events of noting(context.read(checkSelector(topics), undefined, lastId)))
+    for await (const events of noting(
+      context.read(withLetters(checkSelector(topics)), undefined, lastId),
+    ))
       yield events.filter(isOther)
   }
   for (const topic of letterTopics)

@@ -2,17 +2,23 @@
  * Removes the dead letters at the start of a `TOPIC/dead-letters` that has no retention of its own. letter-expiry.sql does the same.
  *
  * No letter goes before its original. Then a finished one goes at once. An open one has the hold of its consumer, and
- * goes only for the age of its original or for the limit of bytes. A letter from before the upgrade from release 0.14
- * goes no sooner than it did there: only for its own age, or for the limit of bytes.
+ * goes only for the age of its original or for the limit of bytes.
+ *
+ * An event without `isDefault`, such as a letter of release 0.14, goes only for its own age or for the limit of bytes. Unless
+ * `followsSource` holds, it also waits for a default letter behind it, because a program may keep its own events there.
  */
 import type { DeadLetterOrigin } from '../../../contract/api/dead-letter-api.js'
 import type { Retention, TrimResult } from '../../../contract/api/topic-api.js'
 import { isLetterTopic, sourceOf } from '../../../contract/arguments/letter-names.js'
-import { letterTopicOf } from '../../../contract/consumer/letter-topic.js'
+import {
+  followingMark,
+  followsSource,
+  letterTopicOf,
+} from '../../../contract/consumer/letter-topic.js'
 import { originMsOf, originOf } from '../../../contract/format/dead-letter-origin.js'
 import { isRedacted } from '../../../contract/format/redaction-mark.js'
 import { isGoetheError } from '../../../contract/errors.js'
-import { futureTimeMsMax } from '../../../contract/limits.js'
+import { carriedMs } from '../../../contract/format/time-tags.js'
 import { isTooOld } from '../../../contract/removal/age-bounds.js'
 import type { RetentionTime } from '../../../contract/removal/retention-time.js'
 import { ownerOf } from '../../consumer/dead-letters/letter-owners.js'
@@ -46,9 +52,8 @@ export async function expireLetters(
   topic: string,
   expiry: LetterExpiry,
 ): Promise<void> {
-  const { record } = await context.states.load(topic)
-  if (record === undefined || record.retention !== null) return
-  const { throughId, isWaiting } = await findExpired(context, topic, expiry)
+  if ((await context.states.load(topic)).record === undefined) return
+  const { throughId, isWaiting } = await findExpiredLetters(context, topic, expiry)
   if (isWaiting) expiry.onWaiting(topic)
   if (throughId > 0n) {
     const result = await trimTopic(context, topic, throughId, expiry.effect, true)
@@ -76,47 +81,47 @@ export async function letterHolderOf(
   return undefined
 }
 
-async function findExpired(
+/** The id through which the events of a dead-letter topic may go. It changes nothing. */
+export async function findExpiredLetters(
   context: TrimContext,
   topic: string,
-  { before, time, holdBoundId }: LetterExpiry,
+  { before, time, holdBoundId }: Pick<LetterExpiry, 'before' | 'time' | 'holdBoundId'>,
 ): Promise<{ throughId: bigint; isWaiting: boolean }> {
-  const { states } = context
-  const { bytes, trimmed } = await states.load(topic)
+  const { bytes, trimmed, record } = await context.states.load(topic)
   const cursors = new SameNameCursors(context)
-  const upgradedAt = context.upgradedAt()
-  const lastEarlierId = upgradedAt && upgradedAt + BigInt(futureTimeMsMax) * nanosecondsPerMs
   let [throughId, bytesLeft] = [0n, bytes - trimmed.bytes]
-  let limits: Retention | undefined
-  const isOld = (id: bigint, at: bigint): boolean => {
-    const ageMs = limits?.ageMs
+  let source: Source | undefined
+  const isOld = (id: bigint, ms: number | undefined): boolean => {
+    const at = ms === undefined ? id : BigInt(ms) * nanosecondsPerMs
+    const ageMs = source!.limits.ageMs
     if (time === undefined) return before !== undefined && at < before
     return ageMs !== undefined && isTooOld({ id, time: at, ageMs }, time.boundsOfAge(ageMs))
   }
   try {
     const isOpen = await openLetterTest(context, topic)
     for await (const event of context.readUpToDamage(topic, undefined, 0n)) {
-      // Release 0.14 has let programs keep other events under that name.
-      const origin = originOf(event)
-      if (origin === undefined || letterTopicOf(origin.topic) !== topic) break
-      const [id, source] = [BigInt(origin.id), await states.load(origin.topic)]
-      const isDeleted = source.record === undefined || id < source.record.createdId
-      if (!isDeleted && id > source.trimmed.id) break
-      limits ??= time ? await limitsOf(context, origin.topic) : {}
+      const found = originOf(event)
+      const origin = found && letterTopicOf(found.topic) === topic ? found : undefined
+      // The name of the topic may have a hash for the end of its source's.
+      source ??= await describeSource(context, origin?.topic ?? sourceOf(topic), topic)
+      if (record?.retention && !source.isFollowed) break
+      const id = BigInt(origin?.id ?? 0)
+      const isDeleted = source.createdId === undefined || id < source.createdId
+      if (!isDeleted && id > source.trimmedId) break
       bytesLeft -= Math.max(event.payload.length, 1)
-      const isBeyondBytes = bytesLeft >= (limits.bytes ?? Infinity)
-      const isEarlier = event.id <= lastEarlierId && !(isDeleted && isRedacted(event.attributes))
-      const ms = originMsOf(origin)
+      const isBeyondBytes = time !== undefined && bytesLeft >= (source.limits.bytes ?? Infinity)
+      // A deletion redacts its letters. Other letters without an original have come through an import.
+      const isPart = isDeleted ? origin && isRedacted(event.attributes) : origin?.isDefault === true
       const isExpired =
         isBeyondBytes ||
-        (isEarlier
-          ? isOld(event.id, event.id)
-          : isOld(id, ms === undefined ? id : BigInt(ms) * nanosecondsPerMs))
-      const goes = isOpen(event)
-        ? isExpired && !(await isHeld(cursors, origin, isBeyondBytes ? id : holdBoundId))
-        : isExpired || !isEarlier
+        (isPart ? isOld(id, originMsOf(origin!)) : isOld(event.id, carriedMs(event.attributes)))
+      const goes =
+        origin && isOpen(event)
+          ? isExpired && !(await isHeld(cursors, origin, isBeyondBytes ? id : holdBoundId))
+          : isExpired || isPart
       if (!goes) return { throughId, isWaiting: true }
-      throughId = event.id
+      if (isPart || origin?.isDefault === true || (source.isFollowed && (origin ?? time)))
+        throughId = event.id
     }
   } catch (error) {
     // Damaged letters may be open, so only a trim of their own topic removes them.
@@ -125,10 +130,32 @@ async function findExpired(
   return { throughId, isWaiting: false }
 }
 
+interface Source {
+  readonly createdId: bigint | undefined
+  readonly trimmedId: bigint
+  readonly limits: Retention
+  readonly isFollowed: boolean
+}
+
+async function describeSource(
+  context: TrimContext,
+  name: string,
+  letters: string,
+): Promise<Source> {
+  const { record, trimmed } = await context.states.load(name)
+  const isFollowed = followsSource(
+    await retentionOf(context, letters),
+    await retentionOf(context, name),
+  )
+  const limits = await limitsOf(context, name)
+  return { createdId: record?.createdId, trimmedId: trimmed.id, limits, isFollowed }
+}
+
 /** The retention of a topic, or else that of the topic of which it is a part. */
 async function limitsOf(context: TrimContext, topic: string): Promise<Retention> {
   const own = await retentionOf(context, topic)
-  return own ?? (isLetterTopic(topic) ? await limitsOf(context, sourceOf(topic)) : {})
+  if (own !== null && own.count !== followingMark) return own
+  return isLetterTopic(topic) ? await limitsOf(context, sourceOf(topic)) : {}
 }
 
 async function isHeld(
