@@ -187,7 +187,11 @@ async function cancel(
     const question = force ? `End run ${name} without clean-up?` : `Cancel run ${name}?`
     await confirm(shell, question, options)
     if (await runs.cancel(id, { force })) {
-      const { state } = await runs.describe(id)
+      const { state, heldBecause } = await runs.describe(id)
+      if (heldBecause !== undefined)
+        await shell.notes.line(
+          `The cancellation waits, because ${name} is held until a worker has its code. --cancel --force ends it at once`,
+        )
       const text = state === 'cancelled' ? 'is cancelled' : 'will be cancelled by a worker'
       return report(shell, options, { id, cancelled: true }, `${name} ${text}`)
     }

@@ -59,9 +59,34 @@ export function testReleases(open: OpenLog): void {
       "Error: This worker lacks version 1 of the workflow 'added', so it leaves such runs to other workers",
       "Error: This worker lacks version 2 of the workflow 'changed', so it leaves such runs to other workers",
     ])
+    await old.pass(60 * minute)
+    expect(await flows.describe('added')).toMatchObject({
+      state: 'running',
+      heldBecause: expect.stringContaining("lacks version 1 of the workflow 'added'"),
+    })
+    expect(await flows.counts({ held: true })).toMatchObject({ running: 2 })
+    expect(await flows.retry('added', { force: true })).toBe(false)
     await old.worker.close()
     await (await deploy(release)).pass(minute)
+    expect(await flows.counts({ held: true })).toMatchObject({ running: 0 })
     expect([await flows.result('added'), await flows.result('changed')]).toEqual(['new', 'new'])
+  })
+
+  test('the time in which workers lacked a workflow does not count towards the stop of a misfit', async () => {
+    const { deploy, errors } = await setUp(open)
+    const first = await deploy({ order: (run) => run.sleep('rest', minute) })
+    await first.flows.start('order', 'r')
+    await first.worker.idle()
+    await first.worker.close()
+    const lacking = await deploy({})
+    for (const ms of [minute, 60 * minute]) await lacking.pass(ms)
+    await lacking.worker.close()
+    const { flows, pass } = await deploy({ order: (run) => run.sleep('nap', minute) })
+    await pass(minute)
+    expect(errors.splice(0)).toHaveLength(2)
+    expect((await flows.list({ held: true })).runs).toMatchObject([
+      { state: 'running', heldBecause: expect.stringContaining('does not fit') },
+    ])
   })
 
   test('a release that watches other topics misses no event', async () => {
