@@ -138,6 +138,12 @@ const callsOfMethods: Record<Method, Calls> = {
       mustEqual('Settled', await scene.log.settleDeadLetter(topic, id, 'discard'), true)
     },
   },
+  discardDeadLetters: {
+    async 'one letter'(scene) {
+      const { topic, id } = await deadLetter(scene)
+      mustEqual('Discarded', await scene.log.discardDeadLetters(topic, [id]), 1)
+    },
+  },
   append: {
     'to a long topic': ({ log }) => log.append('orders', note),
     'to a new topic': ({ log, fresh }) => log.append(fresh, note, { expect: 'empty' }),

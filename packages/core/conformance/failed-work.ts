@@ -49,6 +49,24 @@ export function failedWorkTests({ group, test }: Suite): void {
       assertEqual(await workOf(log, 'mailer'), { lag: 0, retrying: 0, failed: 1 })
     })
 
+    test('one call discards the dead letters with the given ids, each of them once', async ({
+      log,
+    }) => {
+      await log.append('mails', numbered('m', 5))
+      await giveUp(log, 'mailer', 5)
+      const ids = (await log.read('dead').toArray()).map(({ id }) => id)
+      await log.settleDeadLetter('dead', ids[1]!, 'retry')
+      const chosen = [ids[3]!, ids[0]!, ids[1]!, ids[0]!, 1n]
+      assertEqual(await log.discardDeadLetters('dead', chosen), 2)
+      assertEqual(await log.discardDeadLetters('dead', chosen), 0)
+      assertEqual(await log.discardDeadLetters('dead', []), 0)
+      assertEqual(await log.discardDeadLetters('none', [1n]), 0)
+      for (const wrong of [1n, [1], Array.from({ length: 1001 }, () => 1n)])
+        await assertArgumentError(() => log.discardDeadLetters('dead', wrong as never))
+      assertEqual(await workOf(log, 'mailer'), { lag: 1, retrying: 0, failed: 2 })
+      assertEqual((await log.replayDeadLetters('dead')).count, 2)
+    })
+
     test('a single dead letter is retried or discarded once, and no replay repeats it', async ({
       log,
     }) => {

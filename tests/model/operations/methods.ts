@@ -44,6 +44,7 @@ export type Methods = [
       reportProjection: 'catchUp'
       replayDeadLetters: 'replay'
       settleDeadLetter: 'replay'
+      discardDeadLetters: 'replay'
       describeConsumer: 'look'
       pauseConsumer: 'look'
       resumeConsumer: 'look'

@@ -6,7 +6,14 @@ import type {
   LimitDescription,
   RunningEvent,
 } from '@goethe/core'
-import { formatCount, formatDuration, isOverSeveral, originOf, plural } from '@goethe/core/internal'
+import {
+  formatCount,
+  formatDuration,
+  isOverSeveral,
+  originOf,
+  plural,
+  shownLag,
+} from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { cursorPages } from '../listing/cursor-pages.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
@@ -70,8 +77,9 @@ export function cursorsCommand(shell: Shell): Command {
 handler works on each RUNNING event. RETRYING events wait for their next attempt. DEAD LETTERS come
 again only after goethe dead-letters --replay. A count with a + has stopped at a bound.`,
       `POSITION is the last committed event, and LAG the number of events after it that are not processed
-yet, including those that the consumer's query leaves out. AHEAD is the number of acknowledged events
-after it. HOLDS says whether trim and retention keep the events that the consumer has not processed.
+yet. If WAITING has a +, and in --json, the lag includes those that the consumer's query leaves out.
+AHEAD is the number of acknowledged events after the position.
+HOLDS says whether trim and retention keep the events that the consumer has not processed.
 14d is the default hold, which ends when an event is 14 days old, or exceeds a retention by size.
 The columns PAUSED and LIMIT appear if a consumer is paused or has a limit. LOST appears if trim or
 retention has removed events that a consumer had not processed; goethe hold prevents that.`,
@@ -141,7 +149,7 @@ const columns = [
   { title: 'POSITION', cell: positionOf, right: true },
   {
     title: 'LAG',
-    cell: ({ lag, isLagPartial }: CursorDescription) => boundedCount(lag, isLagPartial),
+    cell: (cursor: CursorDescription) => boundedCount(shownLag(cursor), cursor.isLagPartial),
     right: true,
   },
   {

@@ -9,6 +9,7 @@ import { formatTime } from '../arguments/time.js'
 import { confirm } from '../removal/confirm.js'
 import {
   type DeadLetter,
+  discardLetters,
   letterTopics,
   replayLetters,
   waitingLetters,
@@ -30,6 +31,7 @@ interface Options extends LogCommandOptions, MatchOptions {
   replay?: true
   retry?: number
   discard?: number
+  discardAll?: true
   yes?: true
 }
 
@@ -61,12 +63,21 @@ export function deadLettersCommand(shell: Shell): Command {
     .addOption(
       single('--discard <sequence>', 'stop counting this one dead letter, and never give it back'),
     )
+    .addOption(
+      new Option('--discard-all', 'discard all dead letters of the list').conflicts([
+        'stacks',
+        'replay',
+        'retry',
+        'discard',
+      ]),
+    )
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (topic: string, options: Options) => {
       await withLog(shell, options, { create: false }, async (log) => {
         if ((options.retry ?? options.discard) !== undefined)
           return settle(shell, log, await lettersMeant(log, topic), options)
-        return (options.replay ? replay : list)(shell, log, await select(log, topic), options)
+        const act = options.discardAll ? discardAll : options.replay ? replay : list
+        return act(shell, log, await select(log, topic), options)
       })
     })
   return withManual(command, {
@@ -178,6 +189,27 @@ async function replay(
   await notes.line(
     `${plural(result.unknown, 'event')} stayed: they are not dead letters, or you may not change their consumer`,
   )
+}
+
+/** A dead letter that arrives after the question stays. */
+async function discardAll(
+  shell: Shell,
+  log: EventLogApi,
+  { topic, topics, isPrefix }: Selected,
+  options: Options,
+): Promise<void> {
+  const { output, signal } = shell
+  const { letters, returned } = await waitingLetters(log, topics, {
+    ...selectionOf(options),
+    signal,
+  })
+  if (letters.length > 0) {
+    const amount = `${returned > 0 ? 'up to ' : ''}${plural(letters.length, 'dead letter')}`
+    await confirm(shell, `Discard ${amount}?`, options)
+  } else if (!isPrefix) await checkListedTopic(log, topic)
+  const count = await discardLetters(log, letters)
+  if (isJson(options, output)) return output.json({ topic, count })
+  await output.line(`discarded ${plural(count, 'dead letter')}`)
 }
 
 function single(flags: string, description: string): Option {

@@ -126,6 +126,13 @@ describe('dead-letters', () => {
     expect((await goethe('dead-letters', 'mails-failed')).stderr).toContain('may include 1 ')
   })
 
+  test('--discard-all discards those of the list', async () => {
+    expect(await list('--discard-all', '--type', 'Invoice', '--yes')).toMatchObject([{ count: 1 }])
+    expect(await list()).toMatchObject([{ payload: 'two' }])
+    expect(await list('--discard-all', '--yes')).toMatchObject([{ count: 1 }])
+    expect(await list('--replay', '--yes')).toMatchObject([{ count: 0 }])
+  })
+
   test('retries or discards a single one', async () => {
     expect(await list('--discard', '1', '--yes')).toMatchObject([{ settled: true }])
     expect(await list('--retry', '1')).toMatchObject([{ settled: false }])

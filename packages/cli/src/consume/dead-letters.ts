@@ -10,7 +10,13 @@ import {
   type ReplayResult,
   isGoetheError,
 } from '@goethe/core'
-import { isLetterTopic, originOf, plural, replayConsumer } from '@goethe/core/internal'
+import {
+  discardedLettersMax,
+  isLetterTopic,
+  originOf,
+  plural,
+  replayConsumer,
+} from '@goethe/core/internal'
 import { topicPages } from '../listing/all-topics.js'
 import { cursorPages } from '../listing/cursor-pages.js'
 
@@ -77,6 +83,20 @@ export async function replayLetters(
     cause,
     details: cause.details,
   })
+}
+
+/** Returns the number of those that were not settled before. */
+export async function discardLetters(
+  log: EventLogApi,
+  letters: readonly DeadLetter[],
+): Promise<number> {
+  let count = 0
+  for (const [topic, own] of Map.groupBy(letters, ({ event }) => event.topic)) {
+    const ids = own.map(({ event }) => event.id)
+    for (let at = 0; at < ids.length; at += discardedLettersMax)
+      count += await log.discardDeadLetters(topic, ids.slice(at, at + discardedLettersMax))
+  }
+  return count
 }
 
 async function waitingIn(

@@ -67,6 +67,7 @@ import {
   checkRead,
   checkReadTopics,
   checkRedact,
+  checkDiscard,
   checkReplay,
   checkReport,
   checkRetention,
@@ -447,6 +448,13 @@ export class WebClient implements BasicLogApi {
     checkSettle(topic, id, action)
     const body = { id: String(id), action }
     return (await this.#post<{ settled: boolean }>(`${pathOf(topic)}/settle`, body)).settled
+  }
+
+  async discardDeadLetters(topic: string, ids: readonly bigint[]): Promise<number> {
+    this.#assertOpen()
+    checkDiscard(topic, ids)
+    const body = { ids: ids.map(String) }
+    return (await this.#post<{ count: number }>(`${pathOf(topic)}/discard`, body)).count
   }
 
   describeConsumer(

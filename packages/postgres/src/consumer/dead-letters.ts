@@ -5,8 +5,10 @@ import {
   type LogEvent,
   type OwnReplayOptions,
   type ReplayResult,
+  checkDiscard,
   checkReplay,
   checkSettle,
+  eventsWithIds,
   forbiddenLetterError,
   noConsumerReason,
   noWorkerReason,
@@ -78,6 +80,29 @@ export async function settleDeadLetter(
   if (outside > 0) throw forbiddenLetterError()
   if (reasons[0] !== undefined) throw refusedRetryError(topic, reasons[0])
   return count === 1
+}
+
+export async function discardDeadLetters(
+  context: LogContext,
+  readers: Readers,
+  topic: string,
+  ids: readonly bigint[],
+  within: OwnReplayOptions['within'],
+): Promise<number> {
+  checkDiscard(topic, ids)
+  const events = await eventsWithIds(ids, (id) =>
+    readers.readFrom({ type: 'topic', topic }, () => ({ type: 'id', id }), { limit: Infinity }),
+  )
+  const { count, outside } = await settle(
+    context,
+    topic,
+    lettersOf(events),
+    ids.length,
+    'discard',
+    within,
+  )
+  if (outside > 0) throw forbiddenLetterError()
+  return count
 }
 
 function lettersOf(events: readonly LogEvent[]): Letter[] {

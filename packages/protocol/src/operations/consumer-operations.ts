@@ -6,6 +6,7 @@ import {
   checkPauseConsumer,
   checkRetryNow,
   checkSetHold,
+  checkDiscard,
   checkSettle,
   withJson,
 } from '@goethe/core/internal'
@@ -112,6 +113,24 @@ export const consumerOperations = {
       return create(messages.SettleDeadLetterResponseSchema, { settled })
     },
     result: ({ settled }) => settled,
+  }),
+
+  discardDeadLetters: operation('discardDeadLetters', methods.discardDeadLetters, {
+    kind: 'write',
+    request(topic, ids, within = []) {
+      checkDiscard(topic, ids)
+      return create(messages.DiscardDeadLettersRequestSchema, {
+        topic,
+        ids: [...ids],
+        within: within.map(selectorToMessage),
+      })
+    },
+    async serve(log, { topic, ids, within }) {
+      const allowed = within.length > 0 ? within.map((one) => selectorFromMessage(one)!) : undefined
+      const count = await log.discardDeadLetters(topic, ids, allowed)
+      return create(messages.DiscardDeadLettersResponseSchema, { count })
+    },
+    result: ({ count }) => count,
   }),
 }
 

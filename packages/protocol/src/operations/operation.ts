@@ -33,6 +33,11 @@ interface OperatedLog extends Omit<EventLogApi, OtherMethod> {
     action: DeadLetterAction,
     within?: OwnReplayOptions['within'],
   ): Promise<boolean>
+  discardDeadLetters(
+    topic: string,
+    ids: readonly bigint[],
+    within?: OwnReplayOptions['within'],
+  ): Promise<number>
 }
 
 export type OperationName = keyof OperatedLog

@@ -195,6 +195,9 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
   settleDeadLetter: (a) => [
     { call: (log) => log.settleDeadLetter(a, 1n, 'retry'), needs: [['admin', a]] },
   ],
+  discardDeadLetters: (a) => [
+    { call: (log) => log.discardDeadLetters(a, [1n]), needs: [['admin', a]] },
+  ],
   replayDeadLetters: (a) => [{ call: (log) => log.replayDeadLetters(a), needs: [['admin', a]] }],
   redact: (a) => [
     {

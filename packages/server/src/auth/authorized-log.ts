@@ -290,6 +290,11 @@ class AuthorizedLog implements ServedLog {
     return this.#log.settleDeadLetter(topic, id, action, this.#administered())
   }
 
+  async discardDeadLetters(topic: string, ids: readonly bigint[]): Promise<number> {
+    this.#check('admin', topic)
+    return this.#log.discardDeadLetters(topic, ids, this.#administered())
+  }
+
   #administered(): TopicSelector[] {
     return patternsWithLetters(this.#grants, ['admin']).map((one) =>
       'topic' in one ? one.topic : one,

@@ -123,6 +123,9 @@ const questions: Record<string, ReturnType<typeof needs>> = {
     }),
   ]),
   settleDeadLetter: needs('admin', (topic) => [create(m.SettleDeadLetterRequestSchema, { topic })]),
+  discardDeadLetters: needs('admin', (topic) => [
+    create(m.DiscardDeadLettersRequestSchema, { topic }),
+  ]),
   replayDeadLetters: needs('admin', (topic) => [
     create(m.ReplayDeadLettersRequestSchema, { topic }),
   ]),

@@ -106,6 +106,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/topics/{topic}/settle': needs('admin', (topic) => [
     ['POST', `/v1/topics/${topic}/settle`, { id: '1', action: 'retry' }],
   ]),
+  'POST /v1/topics/{topic}/discard': needs('admin', (topic) => [
+    ['POST', `/v1/topics/${topic}/discard`, { ids: ['1'] }],
+  ]),
   'POST /v1/topics/{topic}/replay': needs('admin', (topic) => [
     ['POST', `/v1/topics/${topic}/replay`, {}],
   ]),

@@ -50,6 +50,11 @@ export interface ServedLog extends EventLogApi {
     action: DeadLetterAction,
     within?: OwnReplayOptions['within'],
   ): Promise<boolean>
+  discardDeadLetters(
+    topic: string,
+    ids: readonly bigint[],
+    within?: OwnReplayOptions['within'],
+  ): Promise<number>
 }
 
 /** A reader that can also return the stored blocks unchanged. */

@@ -231,6 +231,11 @@ export interface EventLogApi extends RetryApi {
    */
   settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean>
   /**
+   * Discards up to 1,000 dead letters, as `settleDeadLetter` does with one. Resolves with the number of those that were
+   * not settled before. If a server forbids some of them, it discards the others before it rejects.
+   */
+  discardDeadLetters(topic: string, ids: readonly bigint[]): Promise<number>
+  /**
    * Counts the workers of a consumer, and lists its running and retrying events. In a cluster, the leader
    * responds.
    */

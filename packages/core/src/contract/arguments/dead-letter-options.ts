@@ -2,6 +2,7 @@
 import type { DeadLetterAction, ReplayOptions } from '../api/dead-letter-api.js'
 import type { TopicSelector } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
+import { discardedLettersMax } from '../limits.js'
 import { checkNumber, checkOptions, checkSignal } from './arguments.js'
 import { type CheckedQuery, checkQuery } from './event-query.js'
 import { describeValue, nameBytes } from './names.js'
@@ -40,4 +41,14 @@ export function checkSettle(topic: string, id: bigint, action: DeadLetterAction)
   checkPosition(id, true)
   if (action === 'retry' || action === 'discard') return
   throw new ArgumentError(`The action must be 'retry' or 'discard'; got ${describeValue(action)}`)
+}
+
+/** Throws ArgumentError for invalid arguments of `discardDeadLetters`. */
+export function checkDiscard(topic: string, ids: readonly bigint[]): void {
+  nameBytes('topic', topic)
+  if (!Array.isArray(ids) || ids.length > discardedLettersMax)
+    throw new ArgumentError(
+      `The ids must be an array of at most ${discardedLettersMax} bigints; got ${describeValue(ids)}`,
+    )
+  for (const id of ids) checkSettle(topic, id, 'discard')
 }

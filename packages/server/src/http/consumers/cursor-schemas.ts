@@ -192,6 +192,8 @@ export const settleLetterBody = object(
   ['id', 'action'],
 )
 
+export const discardLettersBody = object({ ids: { type: 'array', items: idSchema } }, ['ids'])
+
 export const workQuery = object({
   backlog: { type: 'boolean', description: 'Also describes the events that wait for a worker' },
   limit: { type: 'integer', minimum: 0, maximum: 1000 },

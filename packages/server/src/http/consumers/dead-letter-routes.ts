@@ -5,7 +5,7 @@ import type { FastifyInstance } from 'fastify'
 import { logOf, sendJson } from '../call/call.js'
 import { toJson } from '../call/event-json.js'
 import { answers, object, topicParams } from '../parameters/schemas.js'
-import { replayBody, replaySchema, settleLetterBody } from './cursor-schemas.js'
+import { discardLettersBody, replayBody, replaySchema, settleLetterBody } from './cursor-schemas.js'
 import { tags } from './cursor-path.js'
 
 export function deadLetterRoutes(app: FastifyInstance): void {
@@ -29,6 +29,24 @@ export function deadLetterRoutes(app: FastifyInstance): void {
         action,
       )
       return sendJson(reply, toJson({ settled }))
+    },
+  )
+  app.post<{ Params: { topic: string }; Body: { ids: string[] } }>(
+    '/topics/:topic/discard',
+    {
+      schema: {
+        operationId: 'discardDeadLetters',
+        summary: 'Discard up to 1,000 dead letters',
+        tags,
+        params: topicParams,
+        body: discardLettersBody,
+        response: answers(object({ count: { type: 'integer' } })),
+      },
+    },
+    async (request, reply) => {
+      const ids = request.body.ids.map(BigInt)
+      const count = await logOf(request).discardDeadLetters(request.params.topic, ids)
+      return sendJson(reply, toJson({ count }))
     },
   )
   app.post<{ Params: { topic: string }; Body: ReplayOptions & { consumerTopics?: string } }>(
