@@ -6,7 +6,7 @@ import { linkTo } from '../parts/route.js'
 import { agoText } from '../parts/time.js'
 import type { Cursor } from '../server/answers.js'
 import type { WorkWithBacklog, LimitEach } from '../server/consumer-work.js'
-import { LastProgress, Position, holdText, lagText } from './cursor-parts.js'
+import { LastProgress, Position, holdText, unpassedText } from './cursor-parts.js'
 import { rateText } from './limit-table.js'
 import { purposeOf, troublesOf } from './trouble.js'
 
@@ -83,7 +83,7 @@ export function PositionFacts({ cursor }: { cursor: Cursor }): JSX.Element {
         <Fact name="Position">
           <Position cursor={cursor} />
         </Fact>
-        <Fact name="Not passed yet">{lagText(cursor)}, whether they match or not</Fact>
+        <Fact name="Not passed yet">{unpassedText(cursor)}, whether they match or not</Fact>
         <Fact name="Handled ahead">{plural(acknowledgedAhead, 'event')}</Fact>
         <Fact name="Holds events">{holdText(cursor)}</Fact>
       </dl>

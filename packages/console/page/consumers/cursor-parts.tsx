@@ -1,4 +1,5 @@
 /** What each cursor has, with or without workers. */
+import { shownLag } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { plural } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'
@@ -53,7 +54,13 @@ export function LastProgress({ cursor }: { cursor: Cursor }): JSX.Element {
   )
 }
 
-export function lagText({ lag, isLagPartial }: Cursor): string {
+/** The events that the cursor still has to handle. */
+export function lagText(cursor: Cursor): string {
+  return unpassedText({ ...cursor, lag: shownLag(cursor) })
+}
+
+/** With the events that its query skips. */
+export function unpassedText({ lag, isLagPartial }: Cursor): string {
   return `${isLagPartial ? 'at least ' : ''}${plural(lag, 'event')}`
 }
 

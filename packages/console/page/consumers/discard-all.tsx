@@ -1,3 +1,4 @@
+import { discardedLettersMax } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Dialog, openDialog } from '../parts/dialog.js'
@@ -55,13 +56,8 @@ async function discardLetters(
   let count = 0
   // Requests are not aborted, so that the count is right after a stop.
   for await (const { topic, ids } of letterPages(cursor, signal)) {
-    const path = pathOf(['v1', 'topics', topic, 'settle'])
-    const answers = await Promise.all(
-      ids.map((id) =>
-        call<{ settled: boolean }>(path, { method: 'POST', body: { id, action: 'discard' } }),
-      ),
-    )
-    count += answers.filter(({ settled }) => settled).length
+    const path = pathOf(['v1', 'topics', topic, 'discard'])
+    count += (await call<{ count: number }>(path, { method: 'POST', body: { ids } })).count
     onCount(count)
     if (count >= cursor.failed!) break
   }
@@ -91,7 +87,12 @@ async function* letterPages(
     let sequence =
       topic === last.topic ? last.sequence : (await describeTopic(topic, {}))?.last.sequence
     while (sequence !== undefined) {
-      const { letters, next } = await findLetters(owner, { topic, sequence }, {})
+      const { letters, next } = await findLetters(
+        owner,
+        { topic, sequence },
+        {},
+        discardedLettersMax,
+      )
       if (signal.aborted) return
       const ids = letters.map(({ event }) => event.id)
       yield { topic, ids: ids.filter((id) => BigInt(id) <= BigInt(newest.id)) }

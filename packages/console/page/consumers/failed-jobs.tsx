@@ -12,6 +12,8 @@ import { logOptions } from '../topics/log-options.js'
 import { hasSpreadLetters } from '../server/letter-topics.js'
 import { findLetters } from './own-letters.js'
 
+const refreshMs = 10_000
+
 /** The dead letters of a consumer, the newest first. */
 export function FailedJobs({ cursor }: { cursor: Cursor }): JSX.Element {
   const last = cursor.lastDeadLetter
@@ -37,9 +39,11 @@ function Letters({
   const { ref, isReading } = useReading()
   const newest = useHeld(last.sequence, isReading)
   const sequence = olderFrom ?? newest
-  // The search runs again only when the dead letters have changed.
+  // The search runs again at once when the number of dead letters has changed. A redaction does not change it.
   const { result, problem } = useAnswer(`${sequence} ${cursor.failed}`, {
     load: (_key, options) => findLetters(cursor, { topic, sequence }, options),
+    everyMs: refreshMs,
+    isCostly: true,
   })
   const found = useLast(result)
   if (found === undefined) return <Problem text={problem} />

@@ -26,10 +26,11 @@ export async function findLetters(
   cursor: Cursor,
   { topic, sequence }: NonNullable<Cursor['lastDeadLetter']>,
   options: RequestOptions,
+  countMax = pageSize,
 ): Promise<OwnLetters> {
   const { lastOpen, areOpen } = await settledIn(topic, options)
   const owns = ownership(cursor, options)
-  const wanted = Math.min(cursor.failed ?? 0, pageSize)
+  const wanted = Math.min(cursor.failed ?? 0, countMax)
   const letters: OwnLetters['letters'][number][] = []
   let next = lastOpen(sequence)
   for (let round = 0; round < readsMax && next > 0 && letters.length < wanted; round++) {

@@ -1,3 +1,4 @@
+import { shownLag } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { Fact } from '../parts/fact.js'
 import { Empty, Problem } from '../parts/notice.js'
@@ -9,7 +10,7 @@ import { isOverSeveral, mayInAll, readOf } from '../server/cursors.js'
 import { idText } from '../server/ids.js'
 import { pathOf } from '../server/path.js'
 import { EventTable } from '../topics/event-table.js'
-import { LastProgress, Position, holdText, lagText } from './cursor-parts.js'
+import { LastProgress, Position, holdText, lagText, unpassedText } from './cursor-parts.js'
 import { QueueChart } from './queue-chart.js'
 import { waitingText } from './trouble-badges.js'
 import { purposeOf } from './trouble.js'
@@ -19,7 +20,7 @@ const refreshMs = 2000
 
 /** A cursor without workers: where it is, and what follows. */
 export function PlainCursor({ cursor }: { cursor: Cursor }): JSX.Element {
-  const { lag, waiting, oldestWaitingAt, paused } = cursor
+  const { lag, isWaitingPartial, oldestWaitingAt, paused } = cursor
   const purpose = purposeOf(cursor)
   return (
     <>
@@ -34,8 +35,9 @@ export function PlainCursor({ cursor }: { cursor: Cursor }): JSX.Element {
           <Position cursor={cursor} />
         </Fact>
         <Fact name="Lag">{lagText(cursor)}</Fact>
-        <Fact name="Waiting">
-          {purpose === undefined && waiting !== lag && waitingText(cursor)}
+        <Fact name="Waiting">{isWaitingPartial && waitingText(cursor)}</Fact>
+        <Fact name="Not passed yet">
+          {shownLag(cursor) < lag && `${unpassedText(cursor)}, whether they match or not`}
         </Fact>
         <Fact name="Oldest waiting event">{oldestWaitingAt && agoText(oldestWaitingAt)}</Fact>
         <Fact name="Last progress">
@@ -45,7 +47,7 @@ export function PlainCursor({ cursor }: { cursor: Cursor }): JSX.Element {
       </dl>
       <p class="quiet">
         {purpose ??
-          'This is a plain cursor. The lag counts all events after its position, also those that its query skips.'}
+          `This is a plain cursor. ${isWaitingPartial ? 'The lag and the list include' : 'The list includes'} the events that its query skips.`}
       </p>
       {mayInAll('read', cursor) ? (
         <NextEvents cursor={cursor} />

@@ -15,7 +15,8 @@ it.for([
 it.for([
   ['ok', true, 0, 'running'],
   ['ok', true, 1e6, 'stalled'],
-  ['ok', false, 1e6, 'stopped'],
+  ['ok', false, 1000, 'stopped'],
+  ['ok', false, 1e6, 'stalled'],
   ['retrying', false, 0, 'failed'],
 ] as const)(
   'the state %s with isRunning %s and a lag of %i ms shows as %s',

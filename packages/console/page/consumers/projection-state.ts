@@ -13,8 +13,8 @@ export function stateOf(
   }: Pick<Projection, 'state' | 'lagMs' | 'updatedAt' | 'isRunning'>,
   nowMs = Date.now(),
 ): Projection['state'] | 'stalled' | 'running' | 'stopped' {
-  if (isRunning === false) return state === 'ok' ? 'stopped' : 'failed'
-  if (state !== 'ok') return state
+  if (state !== 'ok') return isRunning === false ? 'failed' : state
   if (Math.min(lagMs, nowMs - Date.parse(updatedAt)) > silenceMsMax) return 'stalled'
-  return isRunning ? 'running' : 'ok'
+  if (isRunning === undefined) return 'ok'
+  return isRunning ? 'running' : 'stopped'
 }

@@ -120,7 +120,7 @@ function useWorkflowRows(): JSX.Element[] {
       </li>,
     ]
   }
-  return failures.map(({ topic, count, isPartial, owing, held }) => {
+  return failures.map(({ topic, count, isPartial, owing, held, heldBecause }) => {
     const href = linkTo(['workflows'], { topic, state: 'failed' })
     return (
       <li key={`runs of ${topic}`}>
@@ -140,6 +140,7 @@ function useWorkflowRows(): JSX.Element[] {
               {plural(held.running, 'held run')}
             </a>
           )}
+          {heldBecause && <span class="quiet name">{heldBecause.split('. ')[0]}.</span>}
           {count > 0 && (
             <a href={href} class="badge failed">
               {isPartial && 'At least '}

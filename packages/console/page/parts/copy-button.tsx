@@ -23,10 +23,12 @@ export function CopyButton({ text, label }: { text: string; label: string }): JS
 /** Browsers offer the clipboard only to pages that came over HTTPS or from this machine. */
 async function copyText(text: string): Promise<void> {
   if (isSecureContext) return navigator.clipboard.writeText(text)
+  const button = document.activeElement as HTMLElement | null
   const area = document.createElement('textarea')
   area.value = text
   document.body.append(area)
   area.select()
   document.execCommand('copy')
   area.remove()
+  button?.focus()
 }

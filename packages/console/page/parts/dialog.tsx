@@ -61,6 +61,7 @@ export function Dialog(props: DialogProps): JSX.Element {
   }, [])
   const act = async (event: Event): Promise<void> => {
     event.preventDefault()
+    if (isBusy) return
     setIsBusy(true)
     setProblem(undefined)
     try {
@@ -85,7 +86,12 @@ export function Dialog(props: DialogProps): JSX.Element {
           <button type="button" onClick={closeDialog}>
             {props.dismissal ?? 'Cancel'}
           </button>
-          <button class={isDangerous ? 'dangerous' : 'main'} disabled={!isReady || isBusy}>
+          {/* A disabled button would lose the focus, which it needs if the action fails. */}
+          <button
+            class={isDangerous ? 'dangerous' : 'main'}
+            disabled={!isReady}
+            aria-disabled={isBusy}
+          >
             {action}
           </button>
         </footer>

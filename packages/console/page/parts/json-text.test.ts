@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { indented, indentedJsonText } from './json-text.js'
+import { indented, jsonText } from './json-text.js'
 
 it('breaks JSON into lines and keeps every digit', () => {
   const text = '{"id":1769860800000000001,"tags":["a, b","\\"{"],"none":[ ],"more":{"x":1.50}}'
@@ -25,5 +25,5 @@ it('leaves other text alone', () => {
 it('keeps all of deeply nested JSON, and says if a value is too deep', () => {
   const text = `${'['.repeat(50_000)}1${']'.repeat(50_000)}`
   expect(indented(text)!.replaceAll(/\s/g, '')).toBe(text)
-  expect(indentedJsonText(JSON.parse(text))).toContain('cannot show this value')
+  expect(jsonText(JSON.parse(text))).toContain('cannot show this value')
 })

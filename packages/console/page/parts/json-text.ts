@@ -13,17 +13,11 @@ export function jsonText(value: unknown): string | undefined {
   }
 }
 
-/** The same with line breaks and indentation. */
-export function indentedJsonText(value: unknown): string | undefined {
-  const text = jsonText(value)
-  return text && (indented(text) ?? text)
-}
-
 /**
  * Returns JSON text with line breaks and indentation; undefined if it is not JSON. All other characters
- * stay as they are, because numbers may have more digits than JavaScript keeps.
+ * stay as they are, because numbers may have more digits than JavaScript keeps. It stops once the result exceeds `lengthMax`.
  */
-export function indented(text: string): string | undefined {
+export function indented(text: string, lengthMax = Infinity): string | undefined {
   try {
     JSON.parse(text)
   } catch {
@@ -32,20 +26,24 @@ export function indented(text: string): string | undefined {
   let depth = 0
   const line = (level = depth): string => (depth > depthMax ? '' : `\n${'  '.repeat(level)}`)
   // A string, an empty object or array, a sign, or what is between them.
-  const parts = text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|[[{]\s*[\]}]|[[\]{},:]|[^\s"[\]{},:]+/g) ?? []
-  return parts
-    .map((part) => {
-      if (part === '{' || part === '[') {
-        depth++
-        return part + line()
-      }
-      if (part === '}' || part === ']') {
-        const before = line(depth - 1)
-        depth--
-        return before + part
-      }
-      if (part === ',') return part + line()
-      return part === ':' ? ': ' : part.replace(/^([[{])\s+/, '$1')
-    })
-    .join('')
+  const parts = text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[{]\s*[\]}]|[[\]{},:]|[^\s"[\]{},:]+/g)
+  const laidOut = (part: string): string => {
+    if (part === '{' || part === '[') {
+      depth++
+      return part + line()
+    }
+    if (part === '}' || part === ']') {
+      const before = line(depth - 1)
+      depth--
+      return before + part
+    }
+    if (part === ',') return part + line()
+    return part === ':' ? ': ' : part.replace(/^([[{])\s+/, '$1')
+  }
+  let result = ''
+  for (const [part] of parts) {
+    result += laidOut(part)
+    if (result.length > lengthMax) break
+  }
+  return result
 }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import UPlot from 'uplot'
+import { type ChartChoices, listenForDrags } from './chart-drag.js'
 import { countText } from './quantity.js'
 import { zone } from './time.js'
 
@@ -10,15 +11,12 @@ export interface ChartPoint {
   readonly value: number
 }
 
-interface TimeChartProps {
+interface TimeChartProps extends ChartChoices {
   readonly points: readonly ChartPoint[]
   /** Draws a bar of this length from each point's time on. Default: a line through the points. */
   readonly barSeconds?: number
   /** What the chart shows, for those who do not see it. */
   readonly label: string
-  /** Called with a range that was dragged over, or a time that was clicked, in UNIX seconds. */
-  readonly onRange?: (from: number, to: number) => void
-  readonly onTime?: (time: number) => void
 }
 
 const heightPixels = 140
@@ -34,7 +32,8 @@ export function TimeChart(props: TimeChartProps): JSX.Element {
   // Not after the next paint: until then a click would meet the chart of the earlier points.
   useLayoutEffect(() => {
     const parent = place.current!
-    const chart = new UPlot(optionsOf(parent, timeZone, newest), dataOf(props), parent)
+    const chart = new UPlot(optionsOf(parent, timeZone, props), dataOf(props), parent)
+    listenForDrags(chart, newest)
     const observer = new ResizeObserver(() => {
       chart.setSize({ width: parent.clientWidth, height: heightPixels })
     })
@@ -81,9 +80,8 @@ const timeLabels: UPlot.Axis.Values = [
 function optionsOf(
   parent: HTMLElement,
   timeZone: string,
-  newest: { current: TimeChartProps },
+  { points, barSeconds = 0 }: TimeChartProps,
 ): UPlot.Options {
-  const { points, barSeconds = 0 } = newest.current
   const styles = getComputedStyle(parent)
   const colour = (name: string): string => styles.getPropertyValue(name)
   const axis = {
@@ -99,7 +97,7 @@ function optionsOf(
     // The last label is centred on the edge.
     padding: [null, 32, null, null],
     legend: { show: false },
-    cursor: { y: false, drag: { setScale: false, x: newest.current.onRange !== undefined } },
+    cursor: { y: false, bind: { mousedown: () => null, dblclick: () => null } },
     scales: {
       x: { range: [points[0]!.time, points.at(-1)!.time + barSeconds] },
       y: { range: (_chart, _least, most) => [0, Math.max(most, 1) * 1.1] },
@@ -122,24 +120,5 @@ function optionsOf(
         ...(barSeconds > 0 && { paths: bars, points: { show: false } }),
       },
     ],
-    hooks: {
-      setSelect: [
-        (chart) => {
-          const { left, width } = chart.select
-          if (width === 0) return
-          newest.current.onRange?.(chart.posToVal(left, 'x'), chart.posToVal(left + width, 'x'))
-        },
-      ],
-      ready: [
-        (chart) => {
-          chart.over.addEventListener('click', () => {
-            const { left } = chart.cursor
-            // A click also ends a drag, which has its own meaning.
-            if (left === undefined || chart.select.width > 0) return
-            newest.current.onTime?.(chart.posToVal(left, 'x'))
-          })
-        },
-      ],
-    },
   }
 }

@@ -16,6 +16,8 @@ interface AnswerOptions<Result> {
   readonly load?: (path: string, options: RequestOptions) => Promise<Result>
   /** Asks again this often. */
   readonly everyMs?: number | undefined
+  /** For a search that may read much: the longer it takes, the longer is the pause before the next one. */
+  readonly isCostly?: boolean
   /** Asks again when this has changed, but lets a running request end first. */
   readonly version?: unknown
   /** Does not ask again after an action. */
@@ -28,6 +30,7 @@ interface State<Result> {
   readonly error?: ServerError
   /** The number of transient errors in a row. */
   readonly failures?: number
+  readonly tookMs?: number
   readonly isLoading: boolean
 }
 
@@ -35,6 +38,9 @@ interface State<Result> {
 const slowAnswerMs = 30_000
 const retryMsMin = 500
 const retryMsMax = 10_000
+/** After a costly answer, the pause is so many times as long as its request, up to a bound. */
+const pausePerCostMs = 20
+const costlyPauseMsMax = 30_000
 
 const actionCount = new Store(0)
 
@@ -49,7 +55,7 @@ export function refreshAnswers(): void {
  */
 export function useAnswer<Result>(
   path: string | undefined,
-  { everyMs, version, ignoresActions, load = call }: AnswerOptions<Result> = {},
+  { everyMs, isCostly, version, ignoresActions, load = call }: AnswerOptions<Result> = {},
 ): Answer<Result> {
   const [known, setKnown] = useState<State<Result>>({ isLoading: false })
   const [asked, setAsked] = useState(0)
@@ -67,9 +73,11 @@ export function useAnswer<Result>(
     const ending = new AbortController()
     const { signal } = ending
     setKnown((before) => ({ ...ofPath(before), path, isLoading: true }))
+    const beganMs = performance.now()
     load(path, { signal }).then(
       (result) => {
-        if (!signal.aborted) setKnown({ path, result, isLoading: false })
+        const tookMs = performance.now() - beganMs
+        if (!signal.aborted) setKnown({ path, result, tookMs, isLoading: false })
       },
       (error: ServerError) => {
         if (signal.aborted) return
@@ -88,12 +96,13 @@ export function useAnswer<Result>(
   const reload = useCallback(() => {
     setAsked((count) => count + 1)
   }, [])
-  const { result, error, failures, isLoading } = ofPath(known)
+  const { result, error, failures, tookMs = 0, isLoading } = ofPath(known)
   useEffect(() => {
     if (!isLoading && askedVersion.current !== version) reload()
   }, [version, known])
   const retryMs = failures && Math.min(retryMsMin * 2 ** failures, retryMsMax, everyMs ?? Infinity)
-  const pauseMs = retryMs ?? everyMs
+  const restMs = isCostly ? Math.min(tookMs * pausePerCostMs, costlyPauseMsMax) : 0
+  const pauseMs = retryMs ?? (everyMs && Math.max(everyMs, restMs))
   useRepetition(reload, pauseMs && isLoading ? slowAnswerMs : pauseMs)
   return { result, problem: error?.message, isLoading, reload }
 }

@@ -5,6 +5,7 @@ import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { type ScheduledEvent, recurrenceText } from './scheduled-event.js'
 import type { ScheduledPage } from './scheduled-page.js'
+import { isSweepTimer } from './sweep-timer.js'
 
 export function RemoveDialog({ event }: { event: ScheduledEvent }): JSX.Element {
   const { topic, key, recurrence } = event
@@ -26,6 +27,12 @@ export function RemoveDialog({ event }: { event: ScheduledEvent }): JSX.Element 
         The log will not append <b>{key}</b> to <b>{topic}</b>.
         {recurrence && ' This ends all its occurrences.'}
       </p>
+      {isSweepTimer(event) && (
+        <p class="warning">
+          This event makes the workers of this journal remove its finished runs. Without it, the
+          journal grows until the next worker starts, and schedules it again.
+        </p>
+      )}
     </Dialog>
   )
 }

@@ -5,6 +5,7 @@ import { Labels } from '../topics/labels.js'
 import { previewsOf } from '../topics/previews.js'
 import { ScheduledActions } from './scheduled-actions.js'
 import { type ScheduledEvent, conditionText, recurrenceText } from './scheduled-event.js'
+import { isSweepTimer } from './sweep-timer.js'
 
 /** A table of scheduled events, with the dialogs that run or remove one. */
 export function ScheduledEvents({
@@ -44,6 +45,7 @@ export function ScheduledEvents({
             <td class="name">
               {event.key}
               <div class="quiet">{recurrenceText(event)}</div>
+              {isSweepTimer(event) && <div class="quiet">removes finished runs</div>}
             </td>
             <td class="labels">
               <Labels event={event} />

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { Empty, Problem } from '../parts/notice.js'
-import { changeQuery, linkTo, route } from '../parts/route.js'
+import { QueryField } from '../parts/query-field.js'
+import { linkTo, route } from '../parts/route.js'
 import { NoScope, ScopeChoice, chosenSelector } from '../parts/scope.js'
 import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
@@ -19,8 +20,8 @@ export function ScheduledList(): JSX.Element {
     selector && pathOf(['v1', 'scheduled'], { ...selector, key, after }),
     {
       load: (_, options) => readScheduled({ ...selector, key, after }, options),
-      // A search may read much of the schedule, so it does not repeat itself.
-      everyMs: key === undefined ? refreshMs : undefined,
+      everyMs: refreshMs,
+      isCostly: key !== undefined,
     },
   )
   const events = result?.events ?? []
@@ -30,8 +31,8 @@ export function ScheduledList(): JSX.Element {
         <h1>Scheduled</h1>
         <div class="actions">
           {topic === undefined && <ScopeChoice />}
-          <Search name="key" label="Key" hint="Part of a key" />
-          <Search name="topic" label="Topic" hint="Name of a topic" />
+          <QueryField name="key" label="Key" hint="Part of a key" />
+          <QueryField name="topic" label="Topic" hint="Name of a topic" />
         </div>
       </header>
       <Problem text={problem} />
@@ -55,21 +56,5 @@ export function ScheduledList(): JSX.Element {
         )}
       </p>
     </main>
-  )
-}
-
-function Search({ name, label, hint }: { name: string; label: string; hint: string }): JSX.Element {
-  const value = route.use().query[name]
-  return (
-    <input
-      type="search"
-      aria-label={label}
-      placeholder={hint}
-      key={value}
-      defaultValue={value ?? ''}
-      onChange={(event) => {
-        changeQuery({ [name]: event.currentTarget.value, after: undefined })
-      }}
-    />
   )
 }

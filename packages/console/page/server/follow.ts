@@ -1,8 +1,12 @@
-import type { EventPage, LogStatus, StoredEvent } from './answers.js'
+import type { EventPage, StoredEvent } from './answers.js'
 import { idText } from './ids.js'
+import { loadLastId } from './last-id.js'
+import { logNow } from './log-time.js'
 import { ServerError, call, request } from './request.js'
 
 const retryMs = 1000
+/** A response that takes longer has waited for the end of an outage. */
+const promptMs = 5000
 
 interface Follower {
   readonly streamPath: (from: string) => string
@@ -23,7 +27,9 @@ export async function follow(
   { streamPath, newestPath, onEvents, onProblem }: Follower,
   signal: AbortSignal,
 ): Promise<void> {
+  const beganMs = performance.now()
   let lastId: string | undefined
+  let hasFailed = false
   let wasHidden = false
   let attempt = new AbortController()
   const interrupt = (): void => attempt.abort()
@@ -39,7 +45,7 @@ export async function follow(
     const interrupted = new Promise((resolve) => attempt.signal.addEventListener('abort', resolve))
     try {
       // After a reconnection, 'end' would skip the events that have come meanwhile.
-      lastId ??= (await call<LogStatus>('v1/status', { signal })).lastId
+      lastId ??= String(await lastIdAt(beganMs, hasFailed, signal))
       if (document.hidden) {
         wasHidden = true
         await interrupted
@@ -54,10 +60,24 @@ export async function follow(
       for await (const events of eventsOf(streamPath(`after:${idText(lastId)}`), attempt.signal))
         take(events)
     } catch (error) {
+      hasFailed = true
       if (!attempt.signal.aborted) onProblem((error as Error).message)
     }
     await Promise.race([interrupted, new Promise((resolve) => setTimeout(resolve, retryMs))])
   }
+}
+
+/** Where the log ended at a moment of `performance.now()`. Ids are times, so the log's clock tells that after an outage. */
+async function lastIdAt(
+  momentMs: number,
+  hasFailed: boolean,
+  signal: AbortSignal,
+): Promise<bigint> {
+  const lastId = await loadLastId({ signal })
+  if (!hasFailed && performance.now() - momentMs < promptMs) return lastId
+  const id =
+    (await logNow({ signal })) - BigInt(Math.ceil(performance.now() - momentMs) + 1) * 1_000_000n
+  return id < lastId ? id : lastId
 }
 
 /** The events of a stream of JSON lines, as they arrive. */

@@ -50,7 +50,11 @@ export function Activity({ filter, version, ...range }: ActivityProps): JSX.Elem
           points={points}
           label={label}
           onRange={(first, last) => {
-            showStored({ from: dateText(first), to: dateText(last), at: undefined })
+            showStored({
+              ...(first !== undefined && { from: dateText(first) }),
+              ...(last !== undefined && { to: dateText(Math.ceil(last)) }),
+              at: undefined,
+            })
           }}
           onTime={(time) => {
             showStored({ at: dateText(time) })
@@ -62,6 +66,9 @@ export function Activity({ filter, version, ...range }: ActivityProps): JSX.Elem
         {buckets &&
           isForcedToUtc &&
           '. The bars follow UTC, because the interval of the index is over an hour.'}
+        {buckets &&
+          (range.sincePlace ?? range.untilPlace) &&
+          '. It counts all events that share their time with From or To.'}
         {(from !== undefined || to !== undefined) && (
           <button
             type="button"

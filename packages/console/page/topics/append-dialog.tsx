@@ -18,7 +18,12 @@ export function AppendDialog({ topic }: { topic: string }): JSX.Element {
     return done(`Appended the event to ${topic}.`)
   }
   return (
-    <Dialog title={`Append to ${topic}`} action="Append" onAction={append}>
+    <Dialog
+      title={`Append to ${topic}`}
+      action="Append"
+      isReady={(type + tags + metadata).trim() + payload !== ''}
+      onAction={append}
+    >
       <Field label="Type" hint="OrderPlaced" value={type} onChange={setType} />
       <Field label="Tags, separated by spaces" hint="order:17" value={tags} onChange={setTags} />
       <Field

@@ -9,16 +9,18 @@ import { pathOf } from '../server/path.js'
 import { type Place, receiptOf } from '../server/places.js'
 import { type RequestOptions, call } from '../server/request.js'
 
-interface Boundary {
+export interface Boundary {
   /** The events before the position come before this place. */
   readonly place: Place
   /** The same as `since` or `until`, in UNIX nanoseconds. They cannot tell apart late events of one millisecond. */
   readonly bound: bigint
+  /** True for the place of such an event. */
+  readonly isLate?: boolean
   /** 'end' stands for the end of the log, or a position beyond it. */
   readonly kind: 'time' | 'event' | 'end'
 }
 
-const nanosecondsPerMs = 1_000_000n
+export const nanosecondsPerMs = 1_000_000n
 
 /** A position in the log stands for the place of its next event. An error names the `field` of the form. */
 export async function boundaryOf(
@@ -69,7 +71,7 @@ function atTime(time: bigint): Boundary {
 function atEvent(event: EventPlace): Boundary {
   const isInOrder = receiptOf(event) === undefined
   const bound = isInOrder ? BigInt(event.id) : BigInt(Date.parse(event.time)) * nanosecondsPerMs
-  return { place: event, bound, kind: 'event' }
+  return { place: { id: event.id, time: event.time }, bound, isLate: !isInOrder, kind: 'event' }
 }
 
 function atEnd({ lastId }: LogStatus): Boundary {

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { CopyButton } from '../parts/copy-button.js'
+import { Menu } from '../parts/menu.js'
 import { token } from '../server/token.js'
 import { curlCommand, goetheCommand, isCommandTopic, typeScriptCode } from './commands.js'
 import type { EventRead, LimitedRead } from './event-filter.js'
@@ -21,8 +22,7 @@ export function CopyMenu({ read, page }: CopyMenuProps): JSX.Element {
     <CopyButton label={label} text={reads.map(textOf).join('\n')} />
   )
   return (
-    <details class="menu">
-      <summary>Copy as</summary>
+    <Menu title="Copy as">
       {reads.length > 0 && (
         <div>
           {copy('curl', (one) => curlCommand(one, origin, hasToken))}
@@ -30,7 +30,7 @@ export function CopyMenu({ read, page }: CopyMenuProps): JSX.Element {
           {copy('TypeScript', typeScriptCode)}
         </div>
       )}
-    </details>
+    </Menu>
   )
 }
 

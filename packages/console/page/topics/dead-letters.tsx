@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Dialog, openDialog } from '../parts/dialog.js'
+import { Empty } from '../parts/notice.js'
 import type { Outcome } from '../parts/outcome.js'
 import { plural } from '../parts/quantity.js'
 import { changeQuery, numberIn, route } from '../parts/route.js'
@@ -16,6 +17,7 @@ import { replayLetters } from './replay-letters.js'
 
 const readMax = 100
 const pageSize = 10
+const cursorsRefreshMs = 30_000
 
 interface DeadLettersProps {
   readonly topic: string
@@ -94,6 +96,9 @@ export function DeadLetters({
       <LetterTable letters={waiting.slice(0, pageSize)} hasConsumers>
         <caption class="hidden">Dead letters</caption>
       </LetterTable>
+      {letters.result && waiting.length === 0 && later === undefined && (
+        <Empty>There are no later dead letters.</Empty>
+      )}
       {(begin > 1 || later !== undefined) && (
         <nav class="pager" aria-label="Pages of dead letters">
           <button
@@ -125,7 +130,10 @@ function useHasLetters(topic: string, version: string | undefined): boolean {
   const path = pathOf(['v1', 'topics', topic, 'events'], { reverse: true, limit: 1 })
   const newest = useAnswer<EventPage>(path, { version }).result?.events[0]
   const endsWithLetter = newest !== undefined && originOf(newest) !== undefined
-  const { result } = useAnswer<CursorList>(newest && !endsWithLetter ? cursorsPath : undefined)
+  const { result } = useAnswer<CursorList>(newest && !endsWithLetter ? cursorsPath : undefined, {
+    everyMs: cursorsRefreshMs,
+    isCostly: true,
+  })
   return (
     endsWithLetter || (result?.cursors ?? []).some((one) => one.lastDeadLetter?.topic === topic)
   )

@@ -2,6 +2,7 @@
 import type { Selector } from '../parts/selector.js'
 import { typedPosition } from '../parts/typed-values.js'
 import { pathOf } from '../server/path.js'
+import type { Place } from '../server/places.js'
 import { tagsOfText } from './tag-list.js'
 
 export type Order = 'newest' | 'oldest'
@@ -25,6 +26,9 @@ export interface EventFilter extends EventChoice {
 export interface Period {
   readonly since?: string | undefined
   readonly until?: string | undefined
+  /** The server cannot tell apart late events of one millisecond. Its period then has them all, and these places narrow it. */
+  readonly sincePlace?: Place | undefined
+  readonly untilPlace?: Place | undefined
 }
 
 export interface EventRead extends EventChoice, Period {

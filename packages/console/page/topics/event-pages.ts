@@ -1,7 +1,7 @@
 /** Pages of events by time, in both directions. A page ends at a boundary: a place that only the later events reach. */
 import { idOrTimeOfText } from '@goethe/core/internal'
 import type { StoredEvent } from '../server/answers.js'
-import { type Place, placeAfter, startAt } from '../server/places.js'
+import { type Place, comparePlaces, placeAfter, startAt } from '../server/places.js'
 import type { RequestOptions } from '../server/request.js'
 import { boundaryOf } from './boundary.js'
 import type { EventRead } from './event-filter.js'
@@ -37,9 +37,13 @@ export async function readPage(
   limit = pageSize,
 ): Promise<Page> {
   const isForwards = (read.order === 'oldest') === (side === 'below')
-  const start = boundary && startAt(boundary, isForwards)
+  const places = [boundary ?? [], (isForwards ? read.sincePlace : read.untilPlace) ?? []].flat()
+  const begin = places.sort(comparePlaces).at(isForwards ? -1 : 0)
+  const start = begin && startAt(begin, isForwards)
   const order = isForwards ? 'oldest' : 'newest'
-  const { found, hasMore } = await readTimeline({ ...read, start, order }, limit, options)
+  const timeline = await readTimeline({ ...read, start, order }, limit, options)
+  const found = timeline.found.filter(({ event }) => isBetweenPlaces(read, event))
+  const hasMore = timeline.hasMore && found.length === timeline.found.length
   const searched = hasMore ? found.at(-1)!.event : undefined
   const end = searched && (isForwards ? placeAfter(searched) : searched)
   return side === 'below'
@@ -94,12 +98,18 @@ export async function readPageAt(
     above: upper.above,
     below: lower.below,
     marked: isEarlierCloser ? earlier : (later ?? earlier),
-    note: isOutside(read, bound)
-      ? 'This position is outside the period between From and To. The nearest event within it is marked.'
-      : later === undefined
-        ? endNote(read, at)
-        : undefined,
+    note:
+      isOutside(read, bound) || !isBetweenPlaces(read, place)
+        ? 'This position is outside the period between From and To. The nearest event within it is marked.'
+        : later === undefined
+          ? endNote(read, at)
+          : undefined,
   }
+}
+
+function isBetweenPlaces({ sincePlace, untilPlace }: EventRead, place: Place): boolean {
+  if (sincePlace && comparePlaces(place, sincePlace) < 0) return false
+  return untilPlace === undefined || comparePlaces(place, untilPlace) < 0
 }
 
 function isOutside({ since, until }: EventRead, time: bigint): boolean {

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { changeQuery } from '../parts/route.js'
 import { zone } from '../parts/time.js'
 import { positionText, typedPosition } from '../parts/typed-values.js'
+import { useDrafts } from '../parts/use-drafts.js'
 import type { EventFilter } from './event-filter.js'
 import { textOfTags } from './tag-list.js'
 
@@ -16,6 +17,7 @@ export function FilterForm({
   onRepeat: () => void
 }): JSX.Element {
   const timeZone = zone.use()
+  const field = useDrafts(JSON.stringify(filter))
   const apply = (event: SubmitEvent): void => {
     event.preventDefault()
     const values = new FormData(event.currentTarget as HTMLFormElement)
@@ -34,36 +36,32 @@ export function FilterForm({
   const tags = textOfTags(filter.tags)
   const [from, to, at] = positionNames.map((name) => positionText(filter[name] ?? '', timeZone))
   return (
-    // A new form for each place, so that it has the values of the address.
-    <form key={JSON.stringify([filter, timeZone])} class="filter" onSubmit={apply}>
+    <form class="filter" onSubmit={apply}>
       <label {...roomFor(type)}>
-        Type <input name="type" defaultValue={type} />
+        Type <input {...field('type', type)} />
       </label>
       <label {...roomFor(tags)}>
-        Tags <input name="tags" defaultValue={tags} placeholder="eu paid" />
+        Tags <input {...field('tags', tags)} placeholder="eu paid" />
       </label>
       <label {...roomFor(from)}>
-        From <input name="from" defaultValue={from} placeholder="2026-01-31, -1h" />
+        From <input {...field('from', from)} placeholder="2026-01-31, -1h" />
       </label>
       <label {...roomFor(to)}>
-        To <input name="to" defaultValue={to} />
+        To <input {...field('to', to)} />
       </label>
       <label {...roomFor(at)}>
         Go to{' '}
         <input
-          name="at"
-          defaultValue={at}
+          {...field('at', at)}
           placeholder="a time, #42"
           title="A time, an id, #42 or cursor:NAME"
         />
       </label>
       <label>
         Order{' '}
-        <select name="order">
+        <select {...field('order', order)}>
           <option value="newest">Newest first</option>
-          <option value="oldest" selected={order === 'oldest'}>
-            Oldest first
-          </option>
+          <option value="oldest">Oldest first</option>
         </select>
       </label>
       <button>Show</button>

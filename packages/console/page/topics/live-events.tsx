@@ -58,9 +58,11 @@ export function LiveEvents({ filter, isReading }: LiveEventsProps): JSX.Element 
         <span role="status">
           {isPaused
             ? `${countSince(shown, 'More than ')} since the pause`
-            : shown === arrivals
-              ? 'Following new events'
-              : heldBackText}
+            : problem !== undefined
+              ? 'Interrupted. The view catches up when the server is back.'
+              : shown === arrivals
+                ? 'Following new events'
+                : heldBackText}
         </span>
       </div>
       <Problem text={problem} />
@@ -70,7 +72,7 @@ export function LiveEvents({ filter, isReading }: LiveEventsProps): JSX.Element 
           {countSince(nothing, 'more than ')}. To see the others, turn Live off.
         </p>
       )}
-      {events.length === 0 && <Empty>Waiting for the next event …</Empty>}
+      {events.length === 0 && problem === undefined && <Empty>Waiting for the next event …</Empty>}
       {events.length > 0 && (
         <EventTable events={events} caption="New events" topic={filter.topic} />
       )}

@@ -1,8 +1,10 @@
 import type { JSX } from 'preact'
+import { useMemo } from 'preact/hooks'
 import type { StoredEvent } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { CopyButton } from '../parts/copy-button.js'
-import { indented, indentedJsonText } from '../parts/json-text.js'
+import { indented } from '../parts/json-text.js'
+import { JsonBlock, TextBlock, shownLengthMax } from '../parts/text-block.js'
 import { linkToEvent } from './event-links.js'
 import { Labels } from './labels.js'
 import { hexOf, previewOf } from './previews.js'
@@ -47,8 +49,8 @@ export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
   const { stack, ...deadLetter } = originOf(event) ?? {}
   const hasStack = typeof stack === 'string'
   const metadata = hasStack ? { ...event.metadata, deadLetter } : event.metadata
-  const json = payload === undefined ? undefined : indented(payload)
-  const text = json ?? payload ?? hexOf(payloadBase64)
+  const json = useMemo(() => indented(payload ?? '', shownLengthMax), [payload])
+  const shown = json ?? payload ?? hexOf(payloadBase64.slice(0, shownLengthMax))
   const kind = json !== undefined ? 'JSON' : payload !== undefined ? 'Text' : 'Bytes'
   return (
     <div class="details">
@@ -81,13 +83,13 @@ export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
         )}
         <dt>{kind}</dt>
         <dd>
-          <pre tabIndex={0}>{text}</pre>
+          <TextBlock text={payload ?? payloadBase64} shown={shown} />
         </dd>
         {metadata !== undefined && (
           <>
             <dt>Metadata</dt>
             <dd>
-              <pre>{indentedJsonText(metadata)}</pre>
+              <JsonBlock value={metadata} />
             </dd>
           </>
         )}

@@ -1,4 +1,5 @@
 /** Short forms of payloads for the rows of a table. */
+import { beginningOf } from '../parts/cut-text.js'
 import type { StoredEvent } from '../server/answers.js'
 
 type Previewed = Pick<StoredEvent, 'type' | 'payload' | 'payloadBase64'>
@@ -12,7 +13,9 @@ const keptLength = 10
 
 /** The beginning of a payload. */
 export function previewOf({ payload, payloadBase64 = '' }: Previewed): string {
-  return payload?.slice(0, previewLength) ?? hexOf(payloadBase64.slice(0, 44))
+  return payload === undefined
+    ? hexOf(payloadBase64.slice(0, 44))
+    : beginningOf(payload, previewLength)
 }
 
 /** Shortens the stretches that all payloads of a type have in common, so that the rows show what differs. */
@@ -27,7 +30,7 @@ export function previewsOf(events: readonly Previewed[]): string[] {
     const isCommon = (part: string): boolean => common.get(event.type)!.has(part)
     if ((event.payload ?? '').length <= fittingLength || parts[at]!.every(isCommon))
       return previewOf(event)
-    return shortened(parts[at]!, isCommon).slice(0, previewLength)
+    return beginningOf(shortened(parts[at]!, isCommon), previewLength)
   })
 }
 
@@ -39,7 +42,7 @@ export function hexOf(base64: string): string {
 
 /** Splits a payload into fields, words and the parts of paths. A field's name stays with its value. */
 function partsOf(payload: string): string[] {
-  return payload.slice(0, comparedLength).split(/(?<=[,/]|[^:] )/)
+  return beginningOf(payload, comparedLength).split(/(?<=[,/]|[^:] )/)
 }
 
 function shortened(parts: readonly string[], isCommon: (part: string) => boolean): string {
@@ -49,7 +52,7 @@ function shortened(parts: readonly string[], isCommon: (part: string) => boolean
     if (isCommon(part)) stretch += part
     else {
       text +=
-        (stretch.length > 2 * keptLength ? `${stretch.slice(0, keptLength)}…` : stretch) + part
+        (stretch.length > 2 * keptLength ? `${beginningOf(stretch, keptLength)}…` : stretch) + part
       stretch = ''
     }
   }

@@ -39,7 +39,7 @@ export function StoredEvents({ filter, page }: StoredEventsProps): JSX.Element {
         </p>
       )}
       {pager('above')}
-      {result !== undefined && events.length === 0 && <Empty>There are no such events.</Empty>}
+      {result !== undefined && events.length === 0 && <Empty>{emptyText(result, filter)}</Empty>}
       {result !== undefined && events.length > 0 && (
         <EventTable
           events={events}
@@ -51,4 +51,10 @@ export function StoredEvents({ filter, page }: StoredEventsProps): JSX.Element {
       {pager('below')}
     </div>
   )
+}
+
+function emptyText({ above, below }: Page, { order }: EventFilter): string {
+  return above && !below
+    ? `There are no ${titles[order].below.toLowerCase()} events. This page is beyond the last one.`
+    : 'There are no such events.'
 }

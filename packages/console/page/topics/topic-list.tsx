@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import { Empty, Problem } from '../parts/notice.js'
-import { Pager } from '../parts/pager.js'
+import { Pager, pageOf } from '../parts/pager.js'
 import { countText, plural, sizeText } from '../parts/quantity.js'
-import { linkTo, numberIn, route } from '../parts/route.js'
+import { linkTo, route } from '../parts/route.js'
 import { SearchField } from '../parts/search-field.js'
 import { SparkLine } from '../parts/spark-line.js'
 import { agoText, timeText, zone } from '../parts/time.js'
@@ -17,7 +17,6 @@ import { versionOf } from './topic-version.js'
 
 /** The names of so many topics are loaded and searched here; the server searches more by their beginning. */
 const namesMax = 10_000
-const pageSize = 50
 const refresh = { everyMs: 10_000 }
 
 /** Topics in which the server notes the state of Durable Streams. Only a search that begins so shows them. */
@@ -32,7 +31,6 @@ interface Names {
 export function TopicList({ notice }: { notice: JSX.Element }): JSX.Element {
   const { query } = route.use()
   const search = query['search'] ?? ''
-  const page = numberIn(query['page']) ?? 1
   const all = useAnswer<Names>(pathOf(['v1', 'topics'], { limit: namesMax }), refresh)
   const hasMore = all.result?.next !== undefined
   const found = useAnswer<Names>(
@@ -47,7 +45,7 @@ export function TopicList({ notice }: { notice: JSX.Element }): JSX.Element {
     const isShown = !name.startsWith(streamStates) || wanted.startsWith('.')
     return isShown && name.toLowerCase().includes(wanted)
   })
-  const shown = matching.slice((page - 1) * pageSize, page * pageSize)
+  const shown = pageOf(matching)
   return (
     <main>
       {notice}
@@ -86,10 +84,12 @@ export function TopicList({ notice }: { notice: JSX.Element }): JSX.Element {
           </tbody>
         </table>
       )}
-      <Pager label="Pages of topics" page={page} hasNext={page * pageSize < matching.length}>
-        {plural(matching.length, 'topic')}
-        {hasMore && search === '' && ' and more'}
-      </Pager>
+      {all.result && (
+        <Pager label="Pages of topics" count={matching.length}>
+          {plural(matching.length, 'topic')}
+          {hasMore && search === '' && ' and more'}
+        </Pager>
+      )}
     </main>
   )
 }

@@ -28,6 +28,11 @@ export function CancelDialog({ topic, run }: { topic: string; run: RunStatus }):
       onAction={() => cancel(topic, run, force)}
     >
       <p>{effects[effect]} A cancelled run cannot be retried.</p>
+      {run.heldBecause !== undefined && !run.isQueued && !force && (
+        <p class="warning">
+          The run is held, so the cancellation waits until a worker has its code.
+        </p>
+      )}
       <label class="choice">
         <input
           type="checkbox"
@@ -65,6 +70,10 @@ async function cancel(topic: string, shown: RunStatus, force: boolean): Promise<
     if (before.isCancelling && after !== before && requestsIn(after) === requestsIn(before))
       return shortfall(
         `Nothing was done, because the last cancellation of ${id} is still in progress.`,
+      )
+    if (after.heldBecause !== undefined)
+      return shortfall(
+        `Asked ${id} to end. The work waits, because the run is held until a worker has its code. You can also end it at once.`,
       )
     return outcomeForRuns(`Asked ${id} to end.`, topic)
   }

@@ -14,6 +14,7 @@ import { Store } from '../store.js'
 import type * as client from './client.js'
 
 const defaultJournal = 'workflows'
+const refreshMs = 60_000
 
 /** Every worker of workflows creates these cursors in its journal. */
 const journalCursors = ['executor', 'keeper']
@@ -21,9 +22,13 @@ const journalCursors = ['executor', 'keeper']
 /** The journals that the user may read. Undefined before the first search. */
 export const journals = new Store<readonly string[] | undefined>(undefined)
 
-/** Searches the journals again on each page. Without a `place`, nobody is logged in. */
+/** Searches the journals again on each page, and each minute. Without a `place`, nobody is logged in. */
 export function useJournals(place: string | undefined): readonly string[] | undefined {
-  useAnswer(place, { load: (_key, options) => findJournals(options), ignoresActions: true })
+  useAnswer(place, {
+    load: (_key, options) => findJournals(options),
+    everyMs: refreshMs,
+    ignoresActions: true,
+  })
   useEffect(() => {
     if (place === undefined) journals.set(undefined)
   }, [place])

@@ -10,18 +10,19 @@ export interface RecentFailures {
   readonly isPartial: boolean
   readonly owing: RunCounts
   readonly held: RunCounts
+  /** Why the last of them is held. */
+  readonly heldBecause: string | undefined
 }
 
 const dayMs = 86_400_000
-/** A page of runs costs more than the other lists, so it is asked for less often. */
-const refreshMs = 60_000
+const refreshMs = 20_000
 
 /** The journals in which runs have failed during the last day, owe undos, or are held. */
 export function useRecentFailures(): { failures: RecentFailures[]; problem: string | undefined } {
   const topics = journals.use() ?? []
   const { result = [], problem } = useAnswer(
     topics.length === 0 ? undefined : JSON.stringify(topics),
-    { load: () => Promise.all(topics.map(countFailures)), everyMs: refreshMs },
+    { load: () => Promise.all(topics.map(countFailures)), everyMs: refreshMs, isCostly: true },
   )
   return {
     failures: result.filter(({ count, owing, held }) => count + owing.failed + held.running > 0),
@@ -34,6 +35,14 @@ async function countFailures(topic: string): Promise<RecentFailures> {
   const { runs, next } = await journal.list({ state: 'failed' })
   const owing = await journal.counts({ owing: true })
   const held = await journal.counts({ held: true })
+  const [lastHeld] = held.running > 0 ? (await journal.list({ held: true, limit: 1 })).runs : []
   const count = runs.filter(({ endedAt }) => Date.now() - Number(endedAt) < dayMs).length
-  return { topic, count, owing, held, isPartial: next !== undefined && count === runs.length }
+  return {
+    topic,
+    count,
+    owing,
+    held,
+    heldBecause: lastHeld?.heldBecause,
+    isPartial: next !== undefined && count === runs.length,
+  }
 }

@@ -13,7 +13,10 @@ interface RunActionsProps {
   readonly run: RunDescription
 }
 
-/** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both. */
+/** The message of a stop or a hold says whether `force` overrules it. */
+const adviceToForce = "with 'force'"
+
+/** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both, and so does a held one that `force` can continue. */
 export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
   const canRetry =
     run.state === 'failed' && run.workflow !== undefined && !run.isErased && !run.isUndone
@@ -28,6 +31,11 @@ export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
   }
   return (
     <div class="actions">
+      {run.heldBecause?.includes(adviceToForce) && (
+        <button type="button" onClick={ask(RetryDialog)}>
+          Retry
+        </button>
+      )}
       {action && (
         <button
           type="button"
@@ -47,28 +55,39 @@ export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
 }
 
 function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
-  const { id, parent, error } = run
+  const { id, parent, error, heldBecause } = run
+  const isHeld = heldBecause !== undefined
   // A parent cannot skip the undo of its child, so its error names no operation.
   const mayForce =
     error?.name !== 'Stopped'
-      ? run.afterFailure !== undefined
+      ? isHeld || run.afterFailure !== undefined
       : error['reason'] === 'unfinishedUndo'
         ? error['operation'] !== undefined
-        : error.message.includes("with 'force'")
+        : error.message.includes(adviceToForce)
   const [force, setForce] = useState(false)
   const retry = async (): Promise<Outcome> => {
     const journal = await runsOf(topic)
     // After another failure, `force` would overrule an error that the user has not seen.
-    const { endedAt } = await journal.describe(id)
-    return endedAt?.getTime() === run.endedAt?.getTime() && (await journal.retry(id, { force }))
-      ? outcomeForRuns(`Retried ${id}.`, topic)
-      : shortfall(`Nothing was done, because somebody has retried or cancelled ${id} meanwhile.`)
+    const now = await journal.describe(id)
+    const isSame =
+      now.endedAt?.getTime() === run.endedAt?.getTime() && now.heldBecause === heldBecause
+    if (isSame && (await journal.retry(id, { force })))
+      return outcomeForRuns(
+        isHeld ? `Forced ${id}. A worker tries it again within two minutes.` : `Retried ${id}.`,
+        topic,
+      )
+    const change = isHeld
+      ? `the hold of ${id} has changed`
+      : `somebody has retried or cancelled ${id}`
+    return shortfall(`Nothing was done, because ${change} meanwhile.`)
   }
   return (
-    <Dialog title="Retry the run?" action="Retry" onAction={retry}>
+    <Dialog title="Retry the run?" action="Retry" isReady={force || !isHeld} onAction={retry}>
       <p>
-        A worker continues <b class="name">{id}</b> at the operation that failed. All other results
-        stay.
+        A worker continues <b class="name">{id}</b>{' '}
+        {isHeld
+          ? 'with the code that does not fit it. Without force, the run goes on by itself once a worker has its old code.'
+          : 'at the operation that failed. All other results stay.'}
       </p>
       <Aftermath topic={topic} run={run} />
       {mayForce && (
@@ -83,7 +102,7 @@ function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
           Force it: {forceTextOf(run)}
         </label>
       )}
-      {parent !== undefined && (
+      {parent !== undefined && !isHeld && (
         <p>
           This does not continue its parent <b class="name">{parent}</b>. If the parent has failed
           because of this run, retry the parent instead, which retries both.
@@ -93,7 +112,9 @@ function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
   )
 }
 
-function forceTextOf({ error, isUndoing }: RunDescription): string {
+function forceTextOf({ error, isUndoing, heldBecause }: RunDescription): string {
+  if (heldBecause !== undefined)
+    return 'run the new operations, and give all others the outcomes of their names'
   if (isUndoing) return 'skip the undo or the child that the error names'
   if (error?.name !== 'Stopped') return 'go on, because that work has undone nothing'
   return error['reason'] === 'unfinishedCleanUp'

@@ -1,8 +1,10 @@
 import type { RunStatus } from '@goethe/workflows'
 import type { JSX } from 'preact'
+import { beginningOf } from '../parts/cut-text.js'
 import { jsonText } from '../parts/json-text.js'
 import { Moment } from '../parts/moment.js'
 import { Empty, Problem } from '../parts/notice.js'
+import { QueryField } from '../parts/query-field.js'
 import { changeQuery, linkTo, linkToRun, route } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { may } from '../server/rights.js'
@@ -13,6 +15,7 @@ import { StateTabs, tabs, useCounts } from './state-tabs.js'
 import { type Standstill, WorkerNotice, useStandstill } from './worker-notice.js'
 
 const refreshMs = 3000
+const summaryLength = 1000
 
 export function RunList({ topic }: { topic: string }): JSX.Element {
   const { query } = route.use()
@@ -27,14 +30,14 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
   const standstill = useStandstill(topic)
   const { result, problem } = useAnswer(JSON.stringify([topic, tab, workflow, tag, after]), {
     load: async () => (await runsOf(topic)).list({ state, owing, held, workflow, tag, after }),
-    // A search may load a thousand runs, so it does not repeat itself.
-    everyMs: workflow === undefined ? refreshMs : undefined,
+    everyMs: refreshMs,
+    isCostly: workflow !== undefined,
   })
   return (
     <main>
       <header class="title">
         <h1>Workflows</h1>
-        <Searches topic={topic} workflow={workflow} tag={tag} />
+        <Searches topic={topic} />
       </header>
       {standstill && result?.runs[0] && <WorkerNotice topic={topic} reason={standstill} />}
       <StateTabs
@@ -64,15 +67,7 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
   )
 }
 
-function Searches({
-  topic,
-  workflow,
-  tag,
-}: {
-  tag: string | undefined
-  topic: string
-  workflow: string | undefined
-}): JSX.Element {
+function Searches({ topic }: { topic: string }): JSX.Element {
   const topics = [...new Set([...(journals.use() ?? []), topic])]
   return (
     <div class="actions">
@@ -84,26 +79,8 @@ function Searches({
           if (value !== '') location.hash = linkToRun(topic, value)
         }}
       />
-      <input
-        type="search"
-        aria-label="Workflow"
-        placeholder="Name of a workflow"
-        key={workflow}
-        defaultValue={workflow ?? ''}
-        onChange={({ currentTarget }) => {
-          changeQuery({ workflow: currentTarget.value, after: undefined })
-        }}
-      />
-      <input
-        type="search"
-        aria-label="Tag"
-        placeholder="Tag"
-        key={`tag ${tag}`}
-        defaultValue={tag ?? ''}
-        onChange={({ currentTarget }) => {
-          changeQuery({ tag: currentTarget.value, after: undefined })
-        }}
-      />
+      <QueryField name="workflow" label="Workflow" hint="Name of a workflow" />
+      <QueryField name="tag" label="Tag" hint="Tag" />
       {topics.length > 1 && (
         <select
           aria-label="Journal"
@@ -166,7 +143,7 @@ function RunTable({
               {run.endedAt && elapsedText(run.endedAt.getTime() - run.startedAt.getTime())}
             </td>
             <td class="minor preview">
-              <div>{summaryOf(run)}</div>
+              <div>{beginningOf(summaryOf(run), summaryLength)}</div>
             </td>
           </tr>
         ))}
@@ -175,16 +152,9 @@ function RunTable({
   )
 }
 
-function summaryOf({
-  heldBecause,
-  error,
-  waits,
-  endedAt,
-  result,
-  progress,
-}: RunStatus): string | undefined {
+function summaryOf({ heldBecause, error, waits, endedAt, result, progress }: RunStatus): string {
   if (heldBecause !== undefined) return heldBecause
   if (error !== undefined) return errorText(error)
   if (waits.length > 0) return waits.map((wait) => `${wait.name}: ${waitText(wait)}`).join('; ')
-  return jsonText(endedAt === undefined ? progress : result)?.slice(0, 300)
+  return jsonText(endedAt === undefined ? progress : result) ?? ''
 }

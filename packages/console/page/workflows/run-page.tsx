@@ -1,9 +1,9 @@
 import type { RunDescription } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { Fact } from '../parts/fact.js'
-import { indentedJsonText } from '../parts/json-text.js'
 import { Problem } from '../parts/notice.js'
 import { linkTo, linkToRun } from '../parts/route.js'
+import { JsonBlock } from '../parts/text-block.js'
 import { timeText } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { Aftermath, ErrorChain, UndoCauseNotice } from './failure.js'
@@ -92,7 +92,7 @@ function Value({ title, value }: { title: string; value: unknown }): JSX.Element
   return value === undefined ? null : (
     <section>
       <h2>{title}</h2>
-      <pre tabIndex={0}>{indentedJsonText(value)}</pre>
+      <JsonBlock value={value} />
     </section>
   )
 }

@@ -1,9 +1,9 @@
 import type { RunDescription, TimelineEntry } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { indentedJsonText } from '../parts/json-text.js'
 import { OpeningRow } from '../parts/opening-row.js'
 import { linkToRun } from '../parts/route.js'
+import { JsonBlock } from '../parts/text-block.js'
 import { timeText } from '../parts/time.js'
 import { linkToEvent } from '../topics/event-links.js'
 import { StateBadge, elapsedText, errorLines, errorText, queryText, waitText } from './run-parts.js'
@@ -49,7 +49,7 @@ export function RunTimeline({ topic, run, until }: RunTimelineProps): JSX.Elemen
             <Operation key={at} topic={topic} row={row} whole={whole} />
           ),
         )}
-        {(run.state === 'running' || run.isQueued) && (
+        {(run.state === 'running' || run.isQueued) && run.heldBecause === undefined && (
           <tr>
             <td colSpan={columns} class="quiet">
               {run.isQueued
@@ -179,7 +179,7 @@ function EntryDetails({ topic, entry }: { topic: string; entry: TimelineEntry })
             )}
           </pre>
         )}
-        {value !== undefined && <pre tabIndex={0}>{indentedJsonText(value)}</pre>}
+        {value !== undefined && <JsonBlock value={value} />}
       </dd>
     </>
   )

@@ -1,6 +1,5 @@
 import type { RunCounts, RunStateName } from '@goethe/workflows'
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { countText } from '../parts/quantity.js'
 import { type Answer, useAnswer } from '../parts/use-answer.js'
 import { runsOf } from './journals.js'
@@ -25,23 +24,19 @@ export const tabs: readonly Tab[] = [
   'cancelled',
 ]
 
-/** A count reads its runs. So the page counts less often if that takes long. */
 const refreshMs = 3000
-const pausePerCountMs = 20
 
 export function useCounts(topic: string, workflow: string | undefined): Answer<TabCounts> {
-  const [tookMs, setTookMs] = useState(0)
   return useAnswer(JSON.stringify([topic, workflow]), {
     async load() {
       const runs = await runsOf(topic)
-      const beganMs = performance.now()
       const all = await runs.counts({ workflow })
       const owing = await runs.counts({ workflow, owing: true })
       const held = await runs.counts({ workflow, held: true })
-      setTookMs(performance.now() - beganMs)
       return { all, owing, held }
     },
-    everyMs: Math.max(refreshMs, tookMs * pausePerCountMs),
+    everyMs: refreshMs,
+    isCostly: true,
   })
 }
 

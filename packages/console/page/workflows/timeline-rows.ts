@@ -1,5 +1,5 @@
 /** Groups the timeline of a run: one row for each operation, and one for each thing that happened to the whole run. */
-import type { RunDescription, TimelineEntry } from '@goethe/workflows'
+import type { RunDescription, RunUndo, TimelineEntry } from '@goethe/workflows'
 
 export type RowState =
   | 'waiting'
@@ -9,6 +9,7 @@ export type RowState =
   | 'failed'
   | 'cancelled'
   | 'dropped'
+  | RunUndo['state']
 
 /** A part of a row's bar. Times are milliseconds since 1970. */
 export interface Span {
@@ -35,7 +36,7 @@ const notices: Partial<Record<TimelineEntry['type'], string>> = {
 
 /** `until` is the end of the run, or the present time. */
 export function rowsOf(
-  { timeline, endedAt }: Pick<RunDescription, 'timeline' | 'endedAt'>,
+  { timeline, endedAt, undos = [] }: Pick<RunDescription, 'timeline' | 'endedAt' | 'undos'>,
   until: number,
 ): Row[] {
   const groups: TimelineEntry[][] = []
@@ -60,7 +61,9 @@ export function rowsOf(
   return groups.map((entries) => {
     const { name, type, time } = entries[0]!
     if (name === undefined) return { notice: notices[type]!, time }
-    const state = stateOf(entries.at(-1)!, endedAt !== undefined || replacedAt.has(entries))
+    const own = stateOf(entries.at(-1)!, endedAt !== undefined || replacedAt.has(entries))
+    const undo = undos.find(({ child }) => child !== undefined && child === entries[0]!.child)
+    const state = undo ? stateOfUndo(undo, own, replacedAt.has(entries)) : own
     return { name, entries, state, spans: spansOf(entries, replacedAt.get(entries) ?? until) }
   })
 }
@@ -72,6 +75,12 @@ function stateOf({ type, kind, value, error }: TimelineEntry, isOver: boolean): 
   }
   if (error !== undefined) return error.name === 'Cancelled' ? 'cancelled' : 'failed'
   return kind === 'waitFor' && value === null ? 'timed out' : 'completed'
+}
+
+/** The wait for an undo that fails gets no entry for its end, so only the run's undos tell what became of it. */
+function stateOfUndo({ state }: RunUndo, own: RowState, isRetried: boolean): RowState {
+  if (isRetried) return 'failed'
+  return own === 'dropped' || state === 'skipped' ? state : own
 }
 
 /** An entry ends an attempt or a wait. Unless it is the last one of its operation, a wait follows it. */
