@@ -46,13 +46,14 @@ export class CursorOpenings {
   async withPage(
     takeOver: () => Promise<{ id: bigint }>,
     limit: number,
-  ): Promise<{ id: bigint; page?: ReadPage | undefined }> {
+  ): Promise<{ id: bigint; page?: ReadPage | undefined; isChecked?: boolean }> {
     const read: WaitingRead = (this.#read = { limit })
     try {
       const { id } = await takeOver()
       // A cursor with a future start begins behind its position.
       const page = read.opened?.id === id ? read.opened.page : undefined
-      return { id, page: page && readPages.response.decode(page)[0] }
+      const isChecked = page !== undefined && read.opened!.pageIsChecked
+      return { id, page: page && readPages.response.decode(page)[0], isChecked }
     } finally {
       if (this.#read === read) this.#read = undefined
     }

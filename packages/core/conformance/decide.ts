@@ -3,6 +3,7 @@ import type { LogEvent } from '../src/contract/api/log-event.js'
 import { decide } from '../src/contract/decide/decide.js'
 import { manualClock } from '../src/testing.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
+import { wholeReaderTests } from './whole-readers.js'
 import { blindCommandTests } from './blind-commands.js'
 import { foldTests } from './fold.js'
 import type { Suite } from './suite.js'
@@ -30,6 +31,7 @@ export function decideTests(suite: Suite): void {
   const { group, test } = suite
   foldTests(suite)
   blindCommandTests(suite)
+  wholeReaderTests(suite)
   group('decide', () => {
     test('it folds the events that match, and appends what the callback returns', async ({
       log,

@@ -34,7 +34,11 @@ export class StreamWatch {
   ) {
     const { signal } = options
     const follow = (watched: string, id: bigint): Batches => {
-      return log.read(literally(watched), { from: { after: id }, follow: true, signal }).batches()
+      // Only the latest state counts.
+      const skipTrimmed = watched !== topic
+      return log
+        .read(literally(watched), { from: { after: id }, follow: true, skipTrimmed, signal })
+        .batches()
     }
     this.#options = options
     this.#events = follow(topic, after.event)

@@ -40,7 +40,7 @@ export class EventConsumer implements GoetheEventConsumer {
     this.#context = { eventStore }
     this.#subscriptions = processors.map((processor) => {
       return new EventSubscription(processor, {
-        read: (from) => log.read('*', { from, follow: true }),
+        read: (from) => log.read('*', { from, follow: true, skipTrimmed: hold === false }),
       })
     })
   }

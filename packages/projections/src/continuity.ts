@@ -54,6 +54,19 @@ export class Continuity {
     )
   }
 
+  /** Rejects if a projection with an empty store would lack events. */
+  async checkFirstBuild(): Promise<void> {
+    const { history, name, match, skipTrimmed } = this.#context
+    const topic = skipTrimmed ? undefined : await history.trimmedSource({}, match)
+    if (topic === undefined) return
+    throw new GoetheError(
+      'GOETHE_EVENT_NOT_FOUND',
+      `Projection '${name}' has an empty store, and would lack the events that retention or a trim has removed from ` +
+        `topic '${topic}'. Restore its store. If the remaining events are enough, pass 'skipTrimmed: true'`,
+      { details: { topic } },
+    )
+  }
+
   /** The point to store with a batch. Rejects if its events do not continue the history of the read model. */
   async pointOf(events: readonly LogEvent[], progress: Progress): Promise<string> {
     const { history, name } = this.#context
@@ -91,6 +104,14 @@ export class Continuity {
   async #gapBefore(progress: Progress, next: readonly LogEvent[]): Promise<Gap | undefined> {
     const { history, match, skipTrimmed, isOfOneTopic } = this.#context
     const { lastId, last, since, beganWhole } = progress
+    if (!skipTrimmed && match === undefined) {
+      const expired = next.find(({ redacted }) => redacted?.expired)?.topic
+      // A removal may have come between the check of an empty read model and its first read.
+      const topic =
+        expired ??
+        (lastId === 0n && next.length > 0 ? await history.trimmedSource({}, match) : undefined)
+      if (topic !== undefined) return { topic, isCertain: true }
+    }
     // For a whole topic, sequences prove it without a request.
     const isCounted = isOfOneTopic && match === undefined && last !== undefined && next.length > 0
     if (isCounted && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at))

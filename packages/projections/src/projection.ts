@@ -276,7 +276,7 @@ export class Projection<
         if (standsBy) await this.#standby.awaitReturn(signal)
         standsBy = false
         const standing = await this.#applyStored(signal, attempts)
-        await this.#applyAfter(standing, { follow: true, signal }, attempts)
+        await this.#applyAfter(standing, { follow: true, skipTrimmed: true, signal }, attempts)
       } catch (error) {
         if (this.#closing.signal.aborted) return
         if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
@@ -339,6 +339,7 @@ export class Projection<
 
   async #begin(signal: AbortSignal): Promise<Standing> {
     const standing = await this.#model.begin(this.#history, async (current, isRebuild) => {
+      if (current === undefined) return this.#continuity.checkFirstBuild()
       await this.#hold.checkEarlier(current)
       if (!isRebuild) return
       await this.#continuity.checkRebuild(current)

@@ -98,12 +98,12 @@ export class ReadModel<Transaction> {
   /** Creates the read model if this version is new. Before that, `onStored` gets the version that queries read. */
   async begin(
     history: History,
-    onStored: (current: Progress, isRebuild: boolean) => Promise<void>,
+    check: (current: Progress | undefined, isRebuild: boolean) => Promise<void>,
   ): Promise<Standing> {
     if (this.#mustMarkBroken) await this.#markBroken()
     const stored = await this.versions()
     const { since, mayReturn } = this.#progress(stored) ?? {}
-    if (stored !== undefined) await onStored(stored.current, this.isNew(stored))
+    await check(stored?.current, stored !== undefined && this.isNew(stored))
     const isNoted = mayReturn === true || this.#traits.mayReturn === undefined
     if (since !== undefined && isNoted) return this.#standing(stored!)
     const start = await startIn(history)

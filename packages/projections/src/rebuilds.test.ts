@@ -54,7 +54,8 @@ test.each([undefined, { ageMs: 86_400_000 }])(
     await log.append('orders', { metadata: { redacted }, time: '2019-05' }, { keepRecords: true })
     if (retention) await log.setRetention('orders', retention)
     const match = { tags: ['shop:1'] }
-    await build('orders', 1, { match })
+    await expect(build('orders', 1, { match })).rejects.toMatchObject(refusal)
+    await build('orders', 1, { match, skipTrimmed: true })
     await expect(build('orders', 2, { match })).rejects.toMatchObject(refusal)
     await build('orders', 2, { match, skipTrimmed: true })
     expect(await tally.read()).toEqual(['3 c'])
@@ -79,4 +80,20 @@ test.each<[ReadTopics, string, object]>([
   await log.trim(trimmed, { before: 'end' })
   for (const version of [1, 2]) await build(topics, version, options)
   expect(await tally.read()).toEqual(['1 a', '2 b'])
+})
+
+test.each<[ReadTopics]>([['orders'], [['orders', 'refunds']], [{ prefix: 'ord' }], ['*']])(
+  'a first build of %j rejects after a retention, unless it has skipTrimmed',
+  async (topics) => {
+    await log.setRetention('orders', { count: 1 })
+    await log.enforceRetention()
+    await expect(build(topics, 1)).rejects.toMatchObject(refusal)
+    await build(topics, 1, { skipTrimmed: true })
+    expect(await tally.read()).toEqual(['2 b'])
+  },
+)
+
+test('a first build rejects if a trim comes between its check and its read', async () => {
+  const create = async (): Promise<void> => void (await log.trim('orders', { before: 2 }))
+  await expect(build('orders', 1, { create })).rejects.toMatchObject(refusal)
 })

@@ -176,12 +176,31 @@ export async function follow(world: World): Promise<void> {
   const question = { topics, match, from, since, follow: true }
   const span = world.begin('follow', question)
   await world.way.catchUp?.()
-  const reader = world.log.read(topics, { match, from, since, follow: true })
+  const skipTrimmed = knowsSkipTrimmed(world) && world.random.chance(0.5)
+  const reader = world.log.read(topics, {
+    match,
+    from,
+    since,
+    follow: true,
+    ...(skipTrimmed && { skipTrimmed }),
+  })
+  let isOvertaken = false
   const events: LogEvent[] = []
   const reading = world.attempt('follow', async () => {
-    for await (const event of reader) {
-      events.push(event)
-      await world.pause(0.2)
+    try {
+      for await (const event of reader) {
+        events.push(event)
+        await world.pause(0.2)
+      }
+    } catch (error) {
+      const { topic, firstSequence } =
+        (error as { details?: Record<string, unknown> }).details ?? {}
+      isOvertaken = !skipTrimmed && String(error).includes('This live read has missed')
+      if (!isOvertaken) throw error
+      const missed = history.present.find(
+        (event) => event.topic === topic && event.sequence === firstSequence,
+      )
+      if (missed?.staysIn(question, span) && !history.mayBeDeleted(topics, span)) throw error
     }
   })
   round.stops.push(async () => round.isInterrupted && reader.close())
@@ -197,13 +216,23 @@ export async function follow(world: World): Promise<void> {
     const isMoved = typeof from === 'number' && history.mayBeDeleted(topics, span)
     if (last !== undefined && !round.isInterrupted && !isMoved) {
       const what = `live reader ${span.begun} has event ${last.id}`
-      await world.until(what, () => events.some(({ id }) => id >= last.id))
+      await world.until(what, () => isOvertaken || events.some(({ id }) => id >= last.id))
     }
     await reader.close()
     await world.end(span, reading)
     const promise = round.hasLostConnections ? 'Streams continue' : 'No gap, no duplicate'
     judgeRead(promise, history, { ...question, limit: events.length }, events, span)
   })
+}
+
+/** False for an earlier release. */
+function knowsSkipTrimmed({ log }: World): boolean {
+  try {
+    log.read('a', { skipTrimmed: true })
+    return true
+  } catch {
+    return false
+  }
 }
 
 /** Changes the tags and the metadata of events that it has read, as a careless program does. */

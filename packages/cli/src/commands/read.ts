@@ -30,6 +30,7 @@ import type { Shell } from '../shell.js'
 interface Options extends LogCommandOptions, FilterOptions, CsvOptions {
   payload: PayloadForm
   payloads?: true
+  skipTrimmed?: true
   separator: string
 }
 
@@ -42,6 +43,7 @@ export function readCommand(shell: Shell): Command {
     ),
   )
     .option('-F, --follow', 'wait for new events at the end; stop with Ctrl-C')
+    .option('--skip-trimmed', 'with --follow, go on if a trim overtakes the read')
     .option(
       '-p, --payload <form>',
       'format of payloads: auto, text, json, hex, base64 or raw',
@@ -61,7 +63,12 @@ export function readCommand(shell: Shell): Command {
       const print = printerOf(output, topics, options)
       await withLog(shell, options, { create: false }, async (log) => {
         const filters = await readOptionsOf(log, topics, options)
-        const reader = log.read(topics, { follow: options.follow, signal, ...filters })
+        const reader = log.read(topics, {
+          follow: options.follow,
+          skipTrimmed: options.skipTrimmed,
+          signal,
+          ...filters,
+        })
         let hasEvents = false
         for await (const events of chunksOf(reader.batches())) {
           hasEvents = true

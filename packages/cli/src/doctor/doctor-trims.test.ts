@@ -64,6 +64,14 @@ test('the doctor names a topic whose backfill goes earlier than by its arrival',
   for (const [topic, days] of Object.entries({ expired: 30, young: 30, delayed: 30, brief: 1 }))
     await log.setRetention(topic, { ageMs: Math.round(days * 86_400_000) })
   expect(await messagesOf(log)).toEqual([
+    expect.stringContaining('have a retention: brief, delayed, expired, young.'),
     expect.stringContaining('their retention: expired, young. '),
   ])
+})
+
+test('the doctor names the topics with a retention', async () => {
+  await using log = await memoryLog()
+  for (const topic of ['mails', 'sales']) await log.append(topic, 'a')
+  await log.setRetention('mails', { count: 10 })
+  expect(await messagesOf(log)).toEqual([expect.stringContaining('have a retention: mails.')])
 })

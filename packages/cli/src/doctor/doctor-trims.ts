@@ -13,6 +13,7 @@ import { shellWord } from '../arguments/command-line.js'
 import { messageOf } from '../output/failure.js'
 import { listHolds } from '../removal/holding-cursors.js'
 import { letterFindings } from './doctor-letters.js'
+import { retentionFindings } from './doctor-retentions.js'
 import { backfillFindings } from './doctor-backfills.js'
 
 const namedTopicsMax = 20
@@ -32,6 +33,7 @@ export async function* trimFindings(log: EventLogApi): AsyncGenerator<Finding> {
       )
     }
     yield* projectionFindings(log, topics.length > 0)
+    yield* await retentionFindings(log)
     yield* await holdFindings(log)
     yield* await backfillFindings(log)
     yield* await letterFindings(log)

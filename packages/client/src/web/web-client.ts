@@ -121,7 +121,7 @@ import type { CheckedWebOptions } from './options.js'
 import { idText, matchText, positionText, topicsQuery } from './query.js'
 import { type EventJson, eventOfJson } from './read/event-json.js'
 import { EventPages } from './read/event-pages.js'
-import { WebReader } from './read/event-reader.js'
+import { WebReader, withoutGaps } from './read/event-reader.js'
 import { LiveEvents } from './read/live-events.js'
 import { type Query, Requests, type WebRequest, pathPart } from './requests.js'
 import {
@@ -279,7 +279,8 @@ export class WebClient implements BasicLogApi {
             const id = await this.#starts.idOf(selector, time, { consistency, signal })
             return new LiveEvents(this.#requests, { ...request, from: { type: 'id', id } })
           }
-    return new WebReader<EventOf<Shape>>(open, signal)
+    const openChecked = async () => withoutGaps(await open())
+    return new WebReader<EventOf<Shape>>(bounds.refusesGaps ? openChecked : open, signal)
   }
 
   seek(

@@ -38,8 +38,11 @@ export const silenceSteps = 20
 /** While the clock is at most this far behind the last id, an event without a time takes that of its id. */
 export const movedTimeMsMax = 60_000
 
-/** The log checks a cursor for losses when its read begins. So a first batch of up to this many events needs no check. */
-export const uncheckedFirstEventsMax = 1000
+/** A follower remembers the last sequence of so many topics, which takes about a megabyte. */
+export const followedTopicsMax = 10_000
+
+/** The pause before a live cursor asks again whether it has missed events, during an outage. */
+export const lossCheckRetryMs = 250
 
 /** A read by time merges the lists of up to this many topics. With more, it begins with the list of the whole log. */
 export const mergedTopicsMax = 16

@@ -212,3 +212,18 @@ it.each([
   const response = liveResponse(log, 'orders', request as never, options as never)
   await expect(response).rejects.toThrow(`'${name}'`)
 })
+
+it.each([3, 'end'] as const)('reloads a page that has missed a trim before %s', async (before) => {
+  await log.trim('orders', { before })
+  const response = await liveResponse(log, 'orders', requestOf(`?from=after:${firstId}`))
+  const text = await response.text()
+  expect(text).toContain('event: reload')
+  expect(text).not.toContain('three')
+})
+
+it('goes on for a page that has all trimmed events, or that began after the trim', async () => {
+  await log.trim('orders', { before: 'end' })
+  const stopped = await liveResponse(log, 'orders', requestOf(), { signal: AbortSignal.abort() })
+  expect(await stopped.text()).toContain(`id: ${firstId + 2n}\n`)
+  expect(await received(requestOf(`?from=after:${firstId + 2n}`))).toEqual(['new'])
+})

@@ -1,6 +1,8 @@
 /** The whole response of a live route: its headers, its resume position and its events. */
 import {
   ArgumentError,
+  type BasicLogApi,
+  GoetheError,
   type ReadOptions,
   type ReadTopics,
   type TimeInput,
@@ -17,6 +19,7 @@ import {
   exactTime,
   isTimePosition,
   logOrderKey,
+  lostTopic,
 } from '@goethe/core/internal'
 import { type LiveRequest, checkRequest, isKnownHttp1, resumeIdOf } from './live-request.js'
 import {
@@ -45,7 +48,7 @@ export interface LiveOptions extends Pick<EventStreamOptions, 'heartbeatMs'> {
 }
 
 /** Any event log, also a client or a log with schemas. */
-export interface LiveLog {
+export interface LiveLog extends Pick<BasicLogApi, 'topics' | 'describe'> {
   seek(topics: ReadTopics, position: 'end'): Promise<{ readonly id: bigint } | undefined>
   read(topics: ReadTopics, options: ReadOptions): EventBatches
 }
@@ -62,6 +65,9 @@ const resumableNs = 3_600_000_000_000n
 const reloadMessage =
   'event: reload\ndata: "The page has missed events that are older than an hour"\nretry: 60000\n\n'
 
+const lossMessage =
+  'event: reload\ndata: "The page has missed events that were removed"\nretry: 60000\n\n'
+
 /** How long a browser waits before it reconnects. */
 const retryMs = 1000
 
@@ -72,7 +78,8 @@ const idleRetryMs = 10_000
  * Returns a response that sends the events of these topics to an `EventSource`. It resumes after the id in the header
  * `Last-Event-ID`, or else in the query `from=after:ID`, and has status 400 if that is invalid. Its first message has
  * the type `position`, and gives the page an id before any event arrives. A page that has missed an event before
- * the option `from`, which arrived more than an hour ago, gets only a message of the type `reload`.
+ * the option `from`, which arrived more than an hour ago, gets only a message of the type `reload`. Without `match` and `since`,
+ * so does a page that has missed events which a trim or retention has removed.
  */
 export async function liveResponse(
   log: LiveLog,
@@ -102,7 +109,10 @@ export async function liveResponse(
   if (request.method === 'HEAD') return new Response(null, { headers })
   let position = ''
   try {
-    const after = resumeId ?? (await idBefore(log, topics, from))
+    // With a filter, nothing tells whether the page would have got a removed event.
+    const needsAll = match === undefined && since === undefined
+    let after = resumeId ?? (await idBefore(log, topics, from))
+    if (needsAll && resumeId === undefined) after = await idBehindTrims(log, topics, after)
     // Firefox ignores an id without data. The type keeps this message from `onmessage`.
     position = `id: ${after}\nevent: position\ndata: "${after}"\n`
     if (signal?.aborted !== true) {
@@ -114,8 +124,12 @@ export async function liveResponse(
         missed === false
           ? withoutLetters(topics, log.read(topics, { follow: true, ...rest }))
           : missed
+      const checked =
+        needsAll && missed === false && (resumeId !== undefined || from === 'end')
+          ? withoutLoss(log, topics, after, events)
+          : events
       const head = `${position}retry: ${retryMs}\n\n`
-      return new Response(streamOf(head, events, heartbeatMs), { headers })
+      return new Response(streamOf(head, checked, heartbeatMs, lossMessage), { headers })
     }
   } catch (error) {
     if (signal?.aborted !== true || !isGoetheError(error, 'GOETHE_CLOSED')) throw error
@@ -157,6 +171,55 @@ async function idBefore(log: LiveLog, topics: ReadTopics, from: Start): Promise<
   // A start in the future waits.
   const [time, now] = [exactTime('from', from, clockOf(log)), clockOf(log).now()]
   return time > now && time > lastId ? time - 1n : lastId
+}
+
+/** Moves the start of a new page behind the events that are gone, so that it does not seem to have missed them. */
+async function idBehindTrims(log: LiveLog, topics: ReadTopics, start: bigint): Promise<bigint> {
+  for (let after = start; ;) {
+    const topic = await lostTopic(log, topics, { trimmedAfter: after })
+    if (topic === undefined) return after
+    const { last } = await log.describe(topic)
+    const nextId = await firstIdOf(log.read(topics, { from: { after }, limit: 1 }))
+    if (nextId !== undefined) return nextId - 1n
+    if (last.id <= after) return after
+    after = last.id
+  }
+}
+
+/**
+ * Rejects if an event after the id is gone. It asks before the first batch, which may never come, and after it, because
+ * that batch begins with the nearest event. From then on, the read notices a gap itself.
+ */
+function withoutLoss(
+  log: LiveLog,
+  topics: ReadTopics,
+  after: bigint,
+  events: EventBatches,
+): EventBatches {
+  const all = events.batches()
+  const check = async (): Promise<void> => {
+    const topic = await lostTopic(log, topics, { trimmedAfter: after })
+    if (topic !== undefined)
+      throw new GoetheError('GOETHE_EVENT_NOT_FOUND', `Topic '${topic}' has lost events`)
+  }
+  let isChecked = false
+  const batches: ReturnType<EventBatches['batches']> = {
+    async next() {
+      if (isChecked) return all.next()
+      isChecked = true
+      try {
+        const [first] = await Promise.all([all.next(), check()])
+        if (first.done !== true) await check()
+        return first
+      } catch (error) {
+        await all.return?.()
+        throw error
+      }
+    },
+    return: async () => (await all.return?.()) ?? { done: true, value: undefined },
+    [Symbol.asyncIterator]: () => batches,
+  }
+  return { batches: () => batches }
 }
 
 /**

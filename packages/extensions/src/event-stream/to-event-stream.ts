@@ -38,11 +38,12 @@ export function toEventStream(
   return streamOf(beginsAfter === undefined ? '' : `id: ${beginsAfter}\n\n`, events, heartbeatMs)
 }
 
-/** Sends `head` at once, and then the events. */
+/** Sends `head` at once, and then the events. If these reject because some were removed, it ends with `afterLoss`. */
 export function streamOf(
   head: string,
   events: EventBatches,
   heartbeatMs = defaultHeartbeatMs,
+  afterLoss?: string,
 ): ReadableStream<LogEvent['payload']> {
   const batches = events.batches()
   const encoder = new TextEncoder()
@@ -53,7 +54,12 @@ export function streamOf(
     },
     async pull(controller) {
       // The browser connects again, perhaps to another server.
-      const result = await paced.next().catch(endIfStopped)
+      const result = await paced.next().catch((error: unknown) => {
+        if (afterLoss === undefined || !isGoetheError(error, 'GOETHE_EVENT_NOT_FOUND'))
+          return endIfStopped(error)
+        controller.enqueue(encoder.encode(afterLoss))
+        return { done: true } as const
+      })
       if (result.done === true) controller.close()
       else if (result.value === undefined) controller.enqueue(encoder.encode(heartbeat))
       else controller.enqueue(encoder.encode(result.value.map(textOf).join('')))

@@ -11,6 +11,17 @@ returns boolean language sql immutable as $$
     or (end_sequence = 0 and (p.must_exist or p.last_id is not null))) is true
 $$;
 
+-- Whether an `unless` needs all events, and may lack some. Its { unlimited } are topics that must
+-- have no retention. With { untrimmed }, none of its topics may lack its first event.
+create function goethe.is_incomplete(unless jsonb) returns boolean language plpgsql stable as $$
+begin
+  if unless->'untrimmed' is not null then return goethe.trimmed_topic(unless) is not null; end if;
+  for n in 0 .. coalesce(jsonb_array_length(unless->'unlimited'), 0) - 1 loop
+    if goethe.retention_of(unless->'unlimited'->>n) is not null then return true; end if;
+  end loop;
+  return false;
+end $$;
+
 -- The first event that prevents an append, as [id, topic, type].
 create function goethe.conflict(search jsonb, after bigint, through bigint)
 returns jsonb language plpgsql stable as $$
@@ -132,6 +143,9 @@ begin
   for n in 1 .. cardinality(parts) loop
     p := parts[n];
     continue when p.unless is null;
+    if goethe.is_incomplete(p.unless) then
+      return jsonb_build_object('part', n - 1, 'incomplete', true);
+    end if;
     -- With `must_outlast`, a deletion of the topic since `after` is a conflict too.
     if p.must_outlast then
       perform

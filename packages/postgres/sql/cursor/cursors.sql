@@ -180,6 +180,8 @@ end $$;
 create function goethe.begin_cursor(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare
+  -- A page with the same `removal` needs no further check for missed events.
+  removal bigint := coalesce((select number from goethe.removals order by number desc limit 1), 0);
   c goethe.cursors := goethe.lock_cursor(request, true);
   new_position record;
 begin
@@ -206,7 +208,8 @@ begin
   return jsonb_build_object(
     'id', new_position.id::text,
     'sequence', new_position.sequence,
-    'session', c.session);
+    'session', c.session,
+    'removal', removal::text);
 end $$;
 
 -- Checks the event of a commit. Returns null if the topics have that event or have had it, and

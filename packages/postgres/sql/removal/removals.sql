@@ -82,28 +82,58 @@ begin
   return 'true';
 end $$;
 
+-- One of the topics of a search that lack their first event.
+create function goethe.trimmed_topic(search jsonb) returns text language plpgsql stable as $$
+declare
+  s goethe.search := jsonb_populate_record(null::goethe.search, search);
+begin
+  if s.topics is not null then
+    return (
+      select topic
+      from (select * from goethe.topics where topic = any (s.topics) offset 0) listed
+      where trimmed_sequence > 0
+      limit 1);
+  end if;
+  return (
+    select r.topic
+    from goethe.removals r
+    where r.topic >= s.prefix
+      and r.topic < goethe.prefix_end(s.prefix)
+      and not r.is_deleted
+      and r.removed_id > 0
+      and right(r.topic, 13) <> '/dead-letters'
+      and not starts_with(r.topic, '.stream/')
+      and (select t.trimmed_sequence from goethe.topics t where t.topic = r.topic) > 0
+    order by r.topic
+    limit 1);
+end $$;
+
+-- The retentions of those of these topics that have one.
+create function goethe.retentions_of(topics jsonb) returns jsonb language plpgsql stable as $$
+begin
+  return to_jsonb(array(
+    select retention
+    from jsonb_array_elements_text(topics) topic, goethe.retention_of(topic) retention
+    where retention is not null));
+end $$;
+
 -- The numbers of the last removal and of the last redaction in the topics of a search, as
 -- { removal, redaction }. They may be too high, which only makes `fold` check or read again. A
 -- forgotten deletion counts for every topic: otherwise, a state from before that deletion would
--- look current again. { hasTrims } is true if the search names a topic that lacks its first event.
+-- look current again. completeness.ts in core explains { trimmedTopic, retentions }. Release 0.14
+-- reads { hasTrims }, which covers only named topics.
 create function goethe.last_removals(search jsonb) returns jsonb language plpgsql stable as $$
 declare
   s goethe.search := jsonb_populate_record(null::goethe.search, search);
   last_removal bigint;
   last_redaction bigint;
   topic_count int;
-  has_trims boolean := false;
+  trimmed text;
 begin
   if s.topics is not null then
     select max(number), max(redaction)
     into last_removal, last_redaction
     from (select * from goethe.removals where topic = any (s.topics) offset 0) listed;
-    if last_removal is not null then
-      has_trims := exists (
-        select
-        from (select * from goethe.topics where topic = any (s.topics) offset 0) listed
-        where trimmed_sequence > 0);
-    end if;
   elsif s.prefix <> '' then
     select max(number), max(redaction), count(*)
     into last_removal, last_redaction, topic_count
@@ -119,9 +149,12 @@ begin
     last_removal := (select number from goethe.removals order by number desc limit 1);
     last_redaction := (select redaction from goethe.removals order by redaction desc limit 1);
   end if;
+  if last_removal is not null then trimmed := goethe.trimmed_topic(search); end if;
   return jsonb_build_object(
     'removal', greatest(
       0, last_removal, (select number from goethe.removals where topic = ''))::text,
     'redaction', coalesce(last_redaction, 0)::text,
-    'hasTrims', has_trims);
+    'hasTrims', s.topics is not null and trimmed is not null,
+    'trimmedTopic', trimmed,
+    'retentions', goethe.retentions_of(to_jsonb(s.topics)));
 end $$;

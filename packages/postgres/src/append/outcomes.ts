@@ -8,6 +8,7 @@ import {
   conflictWith,
   contentOfTags,
   deletedSince,
+  incompleteState,
   eventKeyConflict,
   givenTimesOf,
   hasEventKeys,
@@ -43,6 +44,7 @@ export type Outcome =
       readonly conflict: readonly [id: string, topic: string, type: string | null]
     }
   | { readonly part: number; readonly deleted: true }
+  | { readonly part: number; readonly incomplete: true }
   /** Only a transaction gets the `key` of the event with this index. */
   | { readonly part: number; readonly event: number; readonly key: string | null }
 
@@ -91,6 +93,7 @@ function refusalOf(part: AppendPart, outcome: Extract<Outcome, { part: number }>
   if ('event' in outcome) return eventKeyConflict(topic, outcome.key ?? keys![outcome.event]!.key)
   if ('end' in outcome)
     return unmetExpectation(topic, expect!, BigInt(outcome.end[0]), outcome.end[1])
+  if ('incomplete' in outcome) return incompleteState(topic)
   if ('deleted' in outcome) return deletedSince(topic, unless!.after)
   const [id, ofTopic, type] = outcome.conflict
   return conflictWith(topic, { id: BigInt(id), topic: ofTopic, type: type ?? undefined })

@@ -7,6 +7,8 @@ import {
   msOfTime,
   producerResultsMax,
   readsTopic,
+  type CheckedConflict,
+  unlimitedTopicsOf,
 } from '@goethe/core/engine'
 import { Payloads, rowOf } from '../database/event-rows.js'
 import { textOfId } from '../database/ids.js'
@@ -98,7 +100,7 @@ function rowOfPart(
     last_sequence: expect === 'empty' ? 0 : typeof expect === 'number' ? expect : undefined,
     last_id: typeof expect === 'bigint' ? textOfId(expect) : undefined,
     must_exist: mustExist || undefined,
-    unless: unless && searchOf(unless.selector, unless.query, true),
+    unless: unless && conditionOf(topic, unless),
     after: unless && textOfId(unless.after),
     must_outlast: unless && mustExist && unless.after > 0n && readsTopic(unless.selector, topic),
     key: part.key?.tag,
@@ -127,4 +129,12 @@ class ProducerRuns {
     const forgetThrough = Math.max(forgetEarlier ? first - 1 : -1, sequence - producerResultsMax)
     return { previous, forgetThrough }
   }
+}
+
+/** See `is_incomplete`. The schema of release 0.14 ignores its keys. */
+function conditionOf(topic: string, unless: CheckedConflict): object {
+  const search = searchOf(unless.selector, unless.query, true)
+  if (!unless.needsAll) return search
+  const unlimited = unlimitedTopicsOf(topic, unless)
+  return unlimited ? { unlimited, ...search } : { untrimmed: true, ...search }
 }

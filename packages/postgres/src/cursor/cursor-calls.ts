@@ -45,6 +45,9 @@ export class CursorCalls implements CursorTransport {
   /** Defined during `beforeAppends`, whose call may look up the end only after other statements. */
   #seenEnd: SeenEnd | undefined
 
+  /** The log's last removal before the last check of this cursor. The schema of release 0.14 does not tell it. */
+  #checkedRemoval: string | undefined
+
   constructor(context: LogContext, readers: Readers, workers: LocalWorkers, cursor: CheckedCursor) {
     this.#context = context
     this.#readers = readers
@@ -108,7 +111,13 @@ export class CursorCalls implements CursorTransport {
   read(begin: () => Promise<EventReference>, options: CursorReadBounds): EventReader {
     const { selector, match } = this.#cursor
     const start = async () => ({ type: 'id', id: (await begin()).id + 1n }) as const
-    return this.#readers.readFrom(selector, start, { ...options, match })
+    let isCovered = false
+    const onPage = (removal: string): void => {
+      isCovered = !options.follow && removal === this.#checkedRemoval
+    }
+    const reader = this.#readers.readFrom(selector, start, { ...options, match, onPage })
+    reader.isCovered = () => isCovered
+    return reader
   }
 
   lag(): Promise<number> {
@@ -162,6 +171,7 @@ export class CursorCalls implements CursorTransport {
       const answer = await this.#context.database.changeOnce('begin_cursor', request)
       if ('movesNotesBack' in answer) throw notesMovedBackError(topic)
       if ('hasMissed' in answer) throw missedEventsError(this.#cursor)
+      this.#checkedRemoval = answer.removal
       return { ...referenceOf(answer), session: answer.session }
     })
   }

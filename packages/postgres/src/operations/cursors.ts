@@ -17,7 +17,10 @@ export interface CursorOperations {
       boundedHold?: Flag
       query?: Query
     }
-    answer: (StoredPosition & { session: number }) | { movesNotesBack: true } | { hasMissed: true }
+    answer:
+      | (StoredPosition & { session: number; removal?: string })
+      | { movesNotesBack: true }
+      | { hasMissed: true }
   }
   commit_cursor: {
     request: CursorName &

@@ -10,7 +10,9 @@ import {
   endPoint,
   eventPoint,
   includes,
+  kindOfRetentions,
   pointOfText,
+  textOfCompleteness,
   textOfPoint,
   trimmedMark,
 } from '@goethe/core/engine'
@@ -63,7 +65,16 @@ async function statePoint(lineage: Lineage): Promise<Point> {
 }
 
 /** Core's decide/version.ts reads the redactions before the dot, and takes '0-' for none. */
-function textOfRemovals({ removal, redaction, hasTrims }: LastRemovals): string {
+function textOfRemovals(last: LastRemovals): string {
+  const { removal, redaction, hasTrims, trimmedTopic, retentions } = last
+  const end = retentions
+    ? textOfCompleteness({
+        trimmedTopic: trimmedTopic ?? undefined,
+        retention: kindOfRetentions(retentions),
+      })
+    : hasTrims
+      ? trimmedMark
+      : ''
   const redactions = redaction === '0' ? '0-' : `1-${BigInt(redaction).toString(36)}`
-  return `${redactions}.${BigInt(removal).toString(36)}${hasTrims ? trimmedMark : ''}`
+  return `${redactions}.${BigInt(removal).toString(36)}${end}`
 }

@@ -54,6 +54,8 @@ export interface SourceOptions {
   readonly expired?: boolean | undefined
   /** Called with whether the first page was the whole read. */
   readonly onFirstPage?: ((isWhole: boolean) => void) | undefined
+  /** Called for each page, with the number of the log's last removal. */
+  readonly onPage?: ((removal: string) => void) | undefined
 }
 
 export class PageSource implements RangeSource<EventList> {
@@ -195,6 +197,7 @@ export class PageSource implements RangeSource<EventList> {
       this.#through = through
       this.#removal = removal
     }
+    this.#options.onPage?.(removal)
     this.#hasPage = true
     this.isTorn ||= isTorn
     this.#isAtEnd = !isFull

@@ -10,6 +10,7 @@ const fields = {
   match: 0x0a,
   topics: 0x12,
   after: 0x19,
+  needsAll: 0x20,
   selector: { topic: 0x0a, prefix: 0x12, list: 0x1a },
   list: { topics: 0x0a },
 } as const
@@ -19,16 +20,31 @@ export interface SentConflict extends ConflictingEvents {
   match: readonly EventQueryItem[] | undefined
 }
 
-export function conflictToSend({ selector, query, after }: CheckedConflict): SentConflict {
-  return { match: itemsOfQuery(query), in: topicsArgument(selector), after }
+export function conflictToSend({
+  selector,
+  query,
+  after,
+  needsAll,
+}: CheckedConflict): SentConflict {
+  return {
+    match: itemsOfQuery(query),
+    in: topicsArgument(selector),
+    after,
+    ...(needsAll && { needsAll }),
+  }
 }
 
 function selectorOf(prefix: string): TopicSelector {
   return prefix === '' ? '*' : { prefix }
 }
 
-export function conflictSize({ match = [], in: topics, after = 0n }: SentConflict): number {
-  let size = after === 0n ? 0 : 9
+export function conflictSize({
+  match = [],
+  in: topics,
+  after = 0n,
+  needsAll,
+}: SentConflict): number {
+  let size = (after === 0n ? 0 : 9) + (needsAll ? 2 : 0)
   for (const item of match) size += bytesFieldSize(itemSize(item))
   return topics === undefined ? size : size + bytesFieldSize(selectorSize(topics))
 }
@@ -45,6 +61,7 @@ export function writeConflict(writer: MessageWriter, conflict: SentConflict): vo
     else writer.textField(prefix, topics.prefix)
   }
   if (after !== 0n) writer.fixed64Field(fields.after, after)
+  if (conflict.needsAll) writer.varint(fields.needsAll).varint(1)
 }
 
 /**
@@ -75,15 +92,21 @@ export function readConflict(
   const outer = reader.enter()
   // A copy for each part would take quadratic time.
   const match = (before?.match ?? []) as EventQueryItem[]
-  let { in: topics, after = 0n } = before ?? {}
+  let { in: topics, after = 0n, needsAll } = before ?? {}
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.match) match.push(itemFromMessage(readItem(reader)))
     else if (tag === fields.topics) topics = readSelector(reader, topics)
     else if (tag === fields.after) after = reader.fixed64()
+    else if (tag === fields.needsAll) needsAll = reader.bool()
     else reader.skip(tag)
   }
   reader.leave(outer)
-  return { match: match.length === 0 ? undefined : match, in: topics, after }
+  return {
+    match: match.length === 0 ? undefined : match,
+    in: topics,
+    after,
+    ...(needsAll && { needsAll }),
+  }
 }
 
 function readSelector(

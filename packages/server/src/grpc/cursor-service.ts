@@ -40,6 +40,7 @@ export async function openCursor(
   const { id, sequence } = await cursor.begin(position)
   return {
     $typeName: 'goethe.v1.OpenCursorResponse',
+    pageIsChecked: false,
     session: BigInt(cursor.session ?? 0),
     id,
     sequence: BigInt(sequence),

@@ -7,6 +7,7 @@ import {
   messages,
   notEmpty,
   positionToMessage,
+  queryFromMessage,
   readTopicsFromMessage,
   selectorToMessage,
 } from '@goethe/protocol'
@@ -23,12 +24,12 @@ export const nothingRead: ReadPage['read'] = { ranges: [], beganAfter: undefined
 
 type PageRequest = Pick<messages.PageRequest, 'number' | 'read' | 'load'>
 
-/** Returns the field `page` of OpenCursorResponse. */
+/** Returns the fields about the page of OpenCursorResponse. */
 export async function cursorPage(
   call: StreamCall,
-  { topic, match, pageLimit }: messages.OpenCursorRequest,
+  { topic, consumer, match, pageLimit }: messages.OpenCursorRequest,
   after: bigint,
-): Promise<Uint8Array> {
+): Promise<Pick<messages.OpenCursorResponse, 'page' | 'pageIsChecked'>> {
   const read: messages.ReadRequest = {
     $typeName: 'goethe.v1.ReadRequest',
     topics: selectorToMessage(topicsOfCursor(topic)),
@@ -43,7 +44,16 @@ export async function cursorPage(
   }
   if (pageLimit) read.limit = pageLimit
   const page = await pageOf(call, { number: 0n, read, load: false })
-  return eventLogMethods.readPages.response.encode([page])
+  // The client sees a gap in one whole topic itself.
+  const needsCheck =
+    page.read.ranges.length > 0 &&
+    (match.length > 0 || topicsOfCursor(topic) !== topic || topic === '*')
+  const cursor = needsCheck
+    ? call.log.cursor(topic, consumer, { match: queryFromMessage(match) })
+    : undefined
+  // After a failure, the client asks itself.
+  const pageIsChecked = (await cursor?.missedTo().catch(() => undefined)) === 0n
+  return { page: eventLogMethods.readPages.response.encode([page]), pageIsChecked }
 }
 
 /** Never rejects. */

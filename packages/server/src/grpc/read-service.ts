@@ -188,6 +188,8 @@ export function readOptions(request: messages.ReadRequest, signal: AbortSignal):
     deadLetters,
     reverse,
     follow,
+    // The client compares the sequences, also across its connections.
+    skipTrimmed: true,
     signal,
     limit: limit === undefined ? undefined : Number(limit),
     ...boundsFromMessage(request),

@@ -57,7 +57,10 @@ export function shortCalls(opening: StreamCall, stream: SurfaceCall): RunCall {
         ) {
           const opened = result as messages.OpenCursorResponse
           const reading = { ...call, signal: opening.signal }
-          opened.page = await cursorPage(reading, request as messages.OpenCursorRequest, opened.id)
+          Object.assign(
+            opened,
+            await cursorPage(reading, request as messages.OpenCursorRequest, opened.id),
+          )
         }
         return result
       })

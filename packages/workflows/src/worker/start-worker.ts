@@ -5,7 +5,9 @@ import {
   checkBoolean,
   checkNumber,
   checkOptions,
+  completenessOf,
   describeValue,
+  literally,
   nameBytes,
 } from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
@@ -36,6 +38,8 @@ export interface WorkerParts {
 export async function startWorker(parts: WorkerParts, options: WorkOptions = {}): Promise<Worker> {
   const { journal, settings, results } = parts
   const { concurrency, triggers } = checkWork(options)
+  if (!checkBoolean('skipTrimmed', options.skipTrimmed))
+    await Promise.all(settings.watch.map((topic) => checkWatched(journal, topic)))
   const firstId = await prepareJournal(parts)
   const starters = await Promise.all(
     triggers.map((trigger) => prepareTrigger(parts, trigger, concurrency)),
@@ -72,6 +76,16 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
     close,
     [Symbol.asyncDispose]: () => close(),
   }
+}
+
+/** A wait also finds the events from before it. An age can be longer than any run, but a burst reaches a size at once. */
+async function checkWatched({ log }: Journal, topic: string): Promise<void> {
+  const { removals } = await log.history({ of: literally(topic) })
+  if (completenessOf(removals)?.retention !== 'size') return
+  throw new ArgumentError(
+    `The watched topic '${topic}' has a retention by 'count' or 'bytes', which may remove an event before a run waits for ` +
+      "it. Keep its events by an 'ageMs' that is longer than your runs, or pass 'skipTrimmed: true' to work()",
+  )
 }
 
 /** Returns the id of the journal's first event. No wait is older. */
@@ -153,6 +167,7 @@ function checkWork(options: WorkOptions): { concurrency: number; triggers: Trigg
     'on',
     'from',
     'hold',
+    'skipTrimmed',
   ])
   checkNumber('handlerTimeoutMs', options.handlerTimeoutMs, { default: 1, min: 1 })
   const { on = {}, from, hold } = options

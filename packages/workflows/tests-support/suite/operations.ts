@@ -1,6 +1,6 @@
 import { type LogEvent, PermanentError } from '@goethe/core'
 import { expect, test } from 'vitest'
-import type { Run } from '../../src/index.js'
+import { type Run, workflows } from '../../src/index.js'
 import type { OpenLog } from '../logs.js'
 import { Gate, aborted, awaitPayment, day, fail, minute, paid, setUp } from '../set-up.js'
 
@@ -97,6 +97,16 @@ export function testOperations(open: OpenLog): void {
     count.skipTrimmed = true
     await flows.retry('r')
     expect(await flows.result('r')).toEqual([{ type: 'Held' }])
+  })
+
+  test('a worker refuses to watch a topic with a count, unless it has skipTrimmed', async () => {
+    const { log } = await setUp(open)
+    const flows = workflows(log, {}, { watch: ['payments'] })
+    await log.setRetention('payments', { count: 10 })
+    await expect(flows.work()).rejects.toThrow('skipTrimmed')
+    await (await flows.work({ skipTrimmed: true })).close()
+    await log.setRetention('payments', { ageMs: 86_400_000 })
+    await (await flows.work()).close()
   })
 
   test('a decision can write to other topics and start a run, and its refusal reaches the function', async () => {

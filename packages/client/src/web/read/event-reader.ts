@@ -1,6 +1,6 @@
 /** Iterates over events that come from a server in batches. */
 import type { AbortSignalLike, DisposableReader, LogEvent } from '@goethe/core'
-import { EventIterator, abortedError } from '@goethe/core/internal'
+import { EventIterator, FollowerGaps, abortedError } from '@goethe/core/internal'
 
 /** The events of one iteration. */
 export interface EventSource {
@@ -8,6 +8,15 @@ export interface EventSource {
   next(): Promise<LogEvent[] | undefined>
   /** Ends the connection, if there is one. */
   close(): void
+}
+
+/** Makes a source reject at a gap in the sequences. */
+export function withoutGaps(source: EventSource): EventSource {
+  const gaps = new FollowerGaps()
+  return {
+    next: () => source.next().then((events) => events && gaps.check(events)),
+    close: () => source.close(),
+  }
 }
 
 export class WebReader<Event extends LogEvent = LogEvent> implements DisposableReader<Event> {

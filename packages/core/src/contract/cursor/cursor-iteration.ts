@@ -9,6 +9,7 @@ import type { LogEvent } from '../api/log-event.js'
 import type { EventReader } from '../api/read-api.js'
 import { abortedError } from '../errors.js'
 import { type EventBatches, EventIterator } from '../read/event-iterator.js'
+import type { Reader } from '../read/reader.js'
 import { overtakenReadError } from './cursor-errors.js'
 import type { CursorName } from './cursor-name.js'
 import type { Gap, GapWatch } from './missed-events.js'
@@ -39,7 +40,7 @@ export interface CursorRead {
    */
   begin(iteration: FencedRead, isRepeated: boolean): Promise<ReadStart>
   /** Finds where reading continues after a seek beyond this event. */
-  resume(last: EventReference): Promise<ReadStart>
+  resume(last: EventReference, iteration: FencedRead): Promise<ReadStart>
   isClosed(): boolean
   /** Throws GOETHE_CLOSED or GOETHE_ABORTED. */
   throwIfClosedOrAborted(): void
@@ -202,12 +203,16 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
       this.#reopen()
       return await this.#readAll()
     }
-    const gap = await this.#watch?.(all)
+    const gap = await this.#watch?.(all, this.#isCovered)
     if (gap !== undefined) throw gap.error
     const events = this.#withoutSkipped(all)
     if (events.length === all.length || all.length < this.#left) return events
     this.#readOn()
     return await this.#addRest(events)
+  }
+
+  get #isCovered(): boolean {
+    return (this.#reader as Partial<Reader>).isCovered?.() === true
   }
 
   #beforeEnd(events: LogEvent[]): LogEvent[] {
@@ -260,7 +265,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
         if (this.#gap !== undefined) throw this.#gap.error
         this.#batches ??= this.#reader.batches() as EventBatches
         events = (await this.#batches.next()).value ?? []
-        this.#gap = await this.#watch?.(events)
+        this.#gap = await this.#watch?.(events, this.#isCovered)
         if (this.#gap?.intactCount === 0) continue
         if (this.#gap !== undefined) events = events.slice(0, this.#gap.intactCount)
         const isEnd = events.length === 0
@@ -286,7 +291,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
     this.#unread = []
     this.#reader = this.#read.open(async () => {
       await move
-      const { start, watch } = await this.#read.resume(this.last!)
+      const { start, watch } = await this.#read.resume(this.last!, this)
       this.#watch = watch
       return start
     }, this.#left)

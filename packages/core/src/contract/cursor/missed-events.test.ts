@@ -9,7 +9,15 @@ it.each([0, 1, 2, 3])('a read stops only if it has lost events (%i lost)', async
   const start = (await log.seek('orders', 'start'))!
   await log.trim('orders', { before: lost + 2 })
   const cursor = log.cursor('orders', 'mailer') as WatchedCursor
-  const read = { cursor, start, isChosen: false, follow: true, hasQuery: false, skipTrimmed: false }
+  const read = {
+    cursor,
+    start,
+    isChosen: false,
+    follow: true,
+    hasQuery: false,
+    skipTrimmed: false,
+    hasEnded: () => false,
+  }
   const gap = await watchGaps(log, read)!(await log.read('orders').toArray())
   expect(gap?.error.code).toBe(lost === 0 ? undefined : 'GOETHE_EVENT_NOT_FOUND')
 })

@@ -13,13 +13,17 @@ import type { BasicLogApi } from '../api/api.js'
 import type { CursorApi, EventReference } from '../api/cursor-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { isOverSeveral } from '../arguments/cursor-topics.js'
-import type { GoetheError } from '../errors.js'
+import { systemClock } from '../clock.js'
+import { type GoetheError, isGoetheError } from '../errors.js'
 import { damageBefore } from '../read/damage-before.js'
-import { uncheckedFirstEventsMax } from '../tuning.js'
+import { lossCheckRetryMs } from '../tuning.js'
 import { missedEventsError } from './cursor-errors.js'
 
-/** Gets the events of one read in their order. It returns a promise if it asks the log. */
-export type GapWatch = (events: readonly LogEvent[]) => Promise<Gap | undefined> | undefined
+/** Gets the events of one read in their order. It returns a promise if it asks the log. See `Reader` for `isCovered`. */
+export type GapWatch = (
+  events: readonly LogEvent[],
+  isCovered?: boolean,
+) => Promise<Gap | undefined> | undefined
 
 export interface Gap {
   readonly error: GoetheError
@@ -41,6 +45,8 @@ export interface WatchedRead {
   readonly follow: boolean
   readonly hasQuery: boolean
   readonly skipTrimmed: boolean
+  /** True once the program needs no further event. */
+  hasEnded(): boolean
 }
 
 type WatchedLog = Pick<BasicLogApi, 'read'>
@@ -65,11 +71,18 @@ function watchSequences(log: WatchedLog, read: WatchedRead): GapWatch {
 /** The events should follow `before` without a gap. */
 async function explainGap(
   log: WatchedLog,
-  { cursor, start, isChosen, skipTrimmed }: WatchedRead,
+  read: WatchedRead,
   before: EventReference,
   events: readonly LogEvent[],
 ): Promise<Gap | undefined> {
-  const isNew = before.sequence === 0 && !(await cursor.position().catch(() => undefined))
+  const { cursor, start, isChosen, skipTrimmed } = read
+  // A new cursor begins with the first event that is left, unless a trim has come since its read began.
+  const isNew =
+    before.sequence === 0 &&
+    (await answerOf(
+      read,
+      async () => !(await cursor.position()) && (await cursor.missedTo()) === 0n,
+    ))
   const first = isNew ? events[0]!.sequence : before.sequence + 1
   const intactCount = events.findIndex(({ sequence }, index) => sequence !== first + index)
   if (intactCount < 0) return undefined
@@ -79,21 +92,31 @@ async function explainGap(
   return { error: missedEventsError(cursor), intactCount }
 }
 
-function watchTrims({ cursor, start, follow }: WatchedRead): GapWatch {
-  let lastId = start.id
-  let hasJustBegun = !follow
+function watchTrims(read: WatchedRead): GapWatch {
+  const { cursor } = read
+  let lastId = read.start.id
   const ask = async (afterId: bigint): Promise<Gap | undefined> => {
-    // A live read outlasts an outage, so a failed check must not end it.
-    const missedTo = await cursor.missedTo().catch(() => 0n)
-    if (missedTo <= afterId) return undefined
+    if ((await answerOf(read, () => cursor.missedTo())) <= afterId) return undefined
     return { error: missedEventsError(cursor), intactCount: 0 }
   }
-  return (events) => {
+  return (events, isCovered) => {
     if (events.length === 0) return undefined
     const afterId = lastId
     lastId = events.at(-1)!.id
-    const isChecked = hasJustBegun && events.length <= uncheckedFirstEventsMax
-    hasJustBegun = false
-    return isChecked ? undefined : ask(afterId)
+    return isCovered ? undefined : ask(afterId)
+  }
+}
+
+/** A read never goes on without its check. A live read outlasts an outage, so it repeats the check. */
+async function answerOf<Answer>(read: WatchedRead, ask: () => Promise<Answer>): Promise<Answer> {
+  for (;;) {
+    try {
+      return await ask()
+    } catch (error) {
+      const isOutage =
+        isGoetheError(error, 'GOETHE_UNAVAILABLE') || isGoetheError(error, 'GOETHE_DEADLINE')
+      if (!isOutage || !read.follow || read.hasEnded()) throw error
+      await new Promise<void>((resolve) => systemClock().setTimer(resolve, lossCheckRetryMs))
+    }
   }
 }

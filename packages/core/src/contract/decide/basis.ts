@@ -17,12 +17,13 @@ import { pointOfText } from '../arguments/history-point.js'
 import { unitMistake } from '../arguments/id-unit.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
 import type { Clock } from '../clock.js'
-import { GoetheError } from '../errors.js'
+import { type ArgumentError, GoetheError } from '../errors.js'
 import { type Place, placeOfTime } from '../time/places.js'
 import { overtakenReadsMax } from '../tuning.js'
 import type { Reader } from '../read/reader.js'
 import type { RemovalFeed } from '../read/range-source.js'
-import { trimmedHistory } from './blind-commands.js'
+import { completenessOf, namedTopics } from '../history/completeness.js'
+import { knownRetentions, limitedHistory, trimmedHistory } from './blind-commands.js'
 import { Sample } from './cache-samples.js'
 import { eachEvent } from './each-event.js'
 import { KeptStates, isErasedAfter } from './kept-states.js'
@@ -61,8 +62,10 @@ export class Basis<State> {
   #wantsSample = false
   /** True if the state must have the first event of each topic. With a query, nothing tells what a trim has removed. */
   readonly #needsAll: boolean
-  /** What the last version said; see `hasTrims`. */
-  #hasTrims = false
+  /** The topics that must have no retention, because the state has a query. */
+  readonly #unlimited: readonly string[]
+  /** The reason to refuse the state that the last version has given. */
+  #incompleteError: GoetheError | ArgumentError | undefined
   #unexplainedConflicts = 0
   #tally!: Tally<State>
   #snapshotHead: Pick<FoldPlace, 'headCount' | 'headId'> | undefined
@@ -96,6 +99,8 @@ export class Basis<State> {
     this.key = keyOfQuery(this.topics, options.match)
     this.query = checkQuery(this.options.match)
     this.#needsAll = this.query === undefined && !this.options.skipTrimmed
+    this.#unlimited =
+      this.query === undefined || this.options.skipTrimmed ? [] : namedTopics(this.selector, topic)
   }
 
   /** Throws the error of `evolve`. */
@@ -108,16 +113,24 @@ export class Basis<State> {
     return this.#tally.last
   }
 
-  /** The reason to refuse the state, if it lacks trimmed events. */
-  get trimmedError(): GoetheError | undefined {
-    if (!this.#needsAll) return undefined
-    const { selector } = this
+  /** The reason to refuse the state, if it may lack events; see `completeness.ts`. */
+  get trimmedError(): GoetheError | ArgumentError | undefined {
+    if (!this.#needsAll) return this.#incompleteError
     const { trimmedTopic } = this.#tally
     if (trimmedTopic !== undefined) return trimmedHistory([trimmedTopic])
     // One such conflict may come from an event whose topic was deleted right after it.
     if (this.#unexplainedConflicts > 1 && this.#expectsEmpty) return trimmedHistory([this.#topic])
-    if (!this.#hasTrims || selector.type === 'prefix') return undefined
-    return trimmedHistory(selector.type === 'list' ? selector.topics : [selector.topic])
+    return this.#hasTrimmedCopies ? undefined : this.#incompleteError
+  }
+
+  /** The state skips such copies, and the log names only one trimmed topic. So only the events tell of a loss then. */
+  get #hasTrimmedCopies(): boolean {
+    return this.selector.type === 'prefix' && this.#tally.hasTrimmedCopies
+  }
+
+  /** Asks the log whether the state may lack events, and updates `trimmedError`. */
+  async askIfComplete(): Promise<void> {
+    await this.#ask(undefined, true)
   }
 
   /** Call it if the log has refused a write although the state was right. Its topic then has only trimmed events. */
@@ -146,13 +159,26 @@ export class Basis<State> {
     if (remote !== undefined && !isShort) {
       await this.#foldAll()
       remote.noteCount(this.key, this.#tally.place.count)
-    } else if (!this.#isWhole(reader, isShort) && !(await this.#hasHead(reader)))
-      await this.#foldAll(2)
-    // No read tells a new topic from one that has lost all its events.
-    if (this.#lacksOtherTopic) {
-      const version = await versionOf(this.#log, this.topics, undefined, this.options.signal)
-      this.#hasTrims = version !== undefined && hasTrims(version)
+      return
     }
+    const asking = this.#asksBeforeAppend(reader) ? this.askIfComplete() : undefined
+    let isWhole = this.#isWhole(reader, isShort)
+    if (!isWhole) [isWhole] = await Promise.all([this.#hasHead(reader), asking])
+    else if (asking !== undefined) await asking
+    if (!isWhole) await this.#foldAll(2)
+  }
+
+  /** True if the append may go without `needsAll`: to release 0.14, or over HTTP, whose reads never tell if they are torn. */
+  #asksBeforeAppend(reader: EventReader): boolean {
+    if (this.#lacksOtherTopic) return true
+    if (this.#feed !== undefined || !this.#appendNeedsAll) return false
+    return reader.mayBeTorn === undefined || knownRetentions(this.#log, this.#unlimited).length > 0
+  }
+
+  /** Without a query, the events and `expect` tell of the own topic. */
+  get #appendNeedsAll(): boolean {
+    if (!this.#needsAll) return this.#unlimited.length > 0
+    return this.selector.type === 'prefix' && !this.#hasTrimmedCopies
   }
 
   /** True if the state has no event of a named topic on which the write has no condition that shows a trim. */
@@ -194,7 +220,11 @@ export class Basis<State> {
       key,
       this.selector,
       this.#tally,
-      this.#tally.place.version !== undefined && !isLate && isSafe && !this.trimmedError,
+      this.#tally.place.version !== undefined &&
+        !isLate &&
+        isSafe &&
+        !this.trimmedError &&
+        !this.#hasTrimmedCopies,
     )
     // The kept state lacks later events, so its sample must lack them too.
     this.#tally.sample = undefined
@@ -241,13 +271,17 @@ export class Basis<State> {
       return { expect: 'empty', schedule, unschedule, signal }
     // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
     const expect = isEmpty ? 'empty' : ownId === 0n ? undefined : 'exists'
-    return { expect, unless: { match, in: this.options.in, after }, schedule, unschedule, signal }
+    const topics = this.options.in
+    const unless = this.#appendNeedsAll
+      ? { match, in: topics, after, needsAll: true }
+      : { match, in: topics, after }
+    return { expect, unless, schedule, unschedule, signal }
   }
 
   /** Folds all events from a linearizable read, and begins again until it has lost none. */
   async #foldAll(firstRead = 1, asked?: Version): Promise<void> {
     for (let reads = firstRead; reads <= this.#readsMax; reads++, asked = undefined) {
-      this.#begin().place.version = asked ?? (await this.#version())
+      this.#begin().place.version = asked ?? (await this.#version(undefined, false))
       if (!(await this.#advance('linearizable', reads))) continue
       if (this.#snapshotHead !== undefined)
         this.snapshotDropped = (await this.#lacksSnapshotHead()) ? 'eventsGone' : 'unconfirmed'
@@ -315,16 +349,15 @@ export class Basis<State> {
     const mark = this.#mark
     await eachEvent(this.#readOn('linearizable'), this.#tally)
     if (!feed.isSettled) await feed.settle()
-    if (this.#mayHaveEmptiedTopic) await this.#version()
+    if (this.#needsVersion) await this.#version()
     this.isCurrent = true
     return !feed.hasSince(mark, this.selector)
   }
 
   /** True if only a version can tell whether the state lacks trimmed events. */
-  get #mayHaveEmptiedTopic(): boolean {
-    const { selector } = this
-    if (!this.#needsAll || selector.type === 'prefix') return false
-    return selector.type === 'list' || this.#tally.place.count === 0
+  get #needsVersion(): boolean {
+    if (!this.#needsAll) return this.#unlimited.length > 0
+    return this.selector.type !== 'topic' || this.#tally.place.count === 0
   }
 
   /**
@@ -395,11 +428,37 @@ export class Basis<State> {
     return headId
   }
 
-  async #version(before?: Version): Promise<Version | undefined> {
+  /** `isAfterRead` is false if another version follows the read. */
+  #version(before?: Version, isAfterRead = true): Promise<Version | undefined> {
     this.#mark = this.#feed?.mark() ?? 0
-    const version = await versionOf(this.#log, this.topics, before, this.options.signal)
-    this.#hasTrims = version !== undefined && hasTrims(version)
+    return this.#ask(before, isAfterRead)
+  }
+
+  async #ask(before: Version | undefined, isAfterRead: boolean): Promise<Version | undefined> {
+    const { signal } = this.options
+    const asked = versionOf(this.#log, this.topics, before, signal)
+    // The version of a prefix tells of no retention.
+    const asksForOwn = isAfterRead && this.selector.type === 'prefix' && this.#unlimited.length > 0
+    const [version, named = version] = asksForOwn
+      ? await Promise.all([asked, versionOf(this.#log, literally(this.#topic), undefined, signal)])
+      : [await asked]
+    this.#incompleteError = this.#needsAll ? this.#trimError(version) : this.#retentionError(named)
     return version
+  }
+
+  #trimError(version: Version | undefined): GoetheError | undefined {
+    if (version === undefined || !hasTrims(version)) return undefined
+    const topic = completenessOf(version.removals)?.trimmedTopic
+    return trimmedHistory(topic === undefined ? namedTopics(this.selector) : [topic])
+  }
+
+  #retentionError(version: Version | undefined): ArgumentError | undefined {
+    if (this.#unlimited.length === 0) return undefined
+    const retention = completenessOf(version?.removals)?.retention
+    if (retention === 'none') return undefined
+    const topics =
+      retention === undefined ? knownRetentions(this.#log, this.#unlimited) : this.#unlimited
+    return topics.length === 0 ? undefined : limitedHistory(topics)
   }
 
   #begin(start?: Start<State>, sample?: Sample<State>): Tally<State> {

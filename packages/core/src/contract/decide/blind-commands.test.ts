@@ -4,7 +4,6 @@ import { beforeEach, expect, test } from 'vitest'
 import { arrayReader } from '../../../tests-support/array-reader.js'
 import { EventLog } from '../../level/event-log.js'
 import type { DecisionLog } from '../api/decision-api.js'
-import { trimmedMark } from '../history/trimmed-mark.js'
 import { decide } from './decide.js'
 import { fold } from './fold.js'
 
@@ -30,7 +29,7 @@ const client: DecisionLog = {
   async history(options) {
     calls.push('history')
     const result = await log.history(options)
-    return { ...result, removals: result.removals!.replace(trimmedMark, '') }
+    return { ...result, removals: result.removals!.replace(/\.limit-.*/, '') }
   },
 }
 
@@ -73,12 +72,16 @@ test('trimmed dead letters of its own events do not stop a command', async () =>
   expect((await fold(log, 'bank/in', { in: { prefix: 'bank/' }, ...count })).state).toBe(2)
 })
 
-test('a retention that the process only enforces does not stop a command with a query', async () => {
+test('a retention that another process has set stops a command with a query until it is lifted', async () => {
   await log.append('a', ['x', 'y'])
   await log.setRetention('a', { count: 1 })
   await log.close()
   log = await EventLog.open(level)
   await log.enforceRetention()
+  await expect(decide(log, 'a', { match: { tags: ['b'] }, ...count }, () => 'x')).rejects.toThrow(
+    'skipTrimmed',
+  )
+  await log.setRetention('a', null)
   const { receipt } = await decide(log, 'a', { match: { tags: ['b'] }, ...count }, () => 'z')
   expect(receipt?.lastSequence).toBe(3)
 })

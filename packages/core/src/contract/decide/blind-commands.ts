@@ -1,5 +1,5 @@
 /** Refuses commands whose state lacks events that their rule needs. These checks make no call of the log. */
-import type { DecidedWrite, DecisionLog } from '../api/decision-api.js'
+import type { DecidedWrite, DecisionLog, FoldLog } from '../api/decision-api.js'
 import type { EventAttributes } from '../api/event-attributes.js'
 import { type SchemaHooks, checkedNewEventKey } from '../api/wrapper-keys.js'
 import { checkEvents } from '../append/new-event.js'
@@ -32,20 +32,20 @@ export function trimmedHistory(topics: readonly string[]): GoetheError {
   return refusal(new GoetheError('GOETHE_EVENT_NOT_FOUND', message, { details }))
 }
 
-/** Throws ArgumentError if this program has set a retention on a topic that the command reads. */
-export function checkRetentions(log: CheckedLog, ownTopic: string, read: CheckedTopics): void {
-  const retentions = retentionsOf(log[underlyingLog] ?? log)
-  // A prefix may also cover topics that the rule does not need, such as a queue.
-  const topics =
-    read.type === 'list' ? read.topics : [read.type === 'topic' ? read.topic : ownTopic]
-  const topic = topics.find((name) => retentions?.has(name) && readsTopic(read, name))
-  if (topic === undefined) return
-  throw refusal(
+/** The error for a state with a query, if one of these topics has a retention. */
+export function limitedHistory(topics: readonly string[]): ArgumentError {
+  return refusal(
     new ArgumentError(
-      `This command reads topic '${topic}', whose retention would make its rule forget old events. Remove the ` +
-        "retention, or pass 'skipTrimmed: true' if the rule needs only recent events",
+      `This state reads topic '${topics.join("' or '")}', whose retention would make it forget old events. Remove the ` +
+        "retention, or pass 'skipTrimmed: true' if the state needs only recent events",
     ),
   )
+}
+
+/** Those of the topics on which this program has set a retention. */
+export function knownRetentions(log: FoldLog, topics: readonly string[]): string[] {
+  const retentions = retentionsOf((log as CheckedLog)[underlyingLog] ?? log)
+  return retentions === undefined ? [] : topics.filter((topic) => retentions.has(topic))
 }
 
 /**

@@ -25,7 +25,7 @@ import { systemClock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
 import { isPromise } from '../support/kinds.js'
 import { Basis } from './basis.js'
-import { checkRetentions, checkUnreadEvents } from './blind-commands.js'
+import { checkUnreadEvents } from './blind-commands.js'
 import { type Outcome, outcomeInTime } from './callback-outcome.js'
 import {
   appendDecided,
@@ -34,7 +34,7 @@ import {
   firstReceipt,
   isKeyConflict,
 } from './decided-append.js'
-import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
+import { type DecisionLimits, checkDecide, checkNoSurplus, writeOf } from './decision-arguments.js'
 import type { OwnOptions } from './own-options.js'
 import { keyOfContendedItem } from './turn-keys.js'
 import { DecisionQueues } from './decision-queues.js'
@@ -69,8 +69,8 @@ export function decide<Log extends DecisionLog, State, const Match extends AnyQu
  * Decisions on the same query of one log wait for each other within a process. If the callback returns no
  * events or throws, a linearizable read first confirms that its state was up to date.
  *
- * Unless you pass `skipTrimmed`, it rejects if the state would lack trimmed events, or if this program has set a retention
- * on its topics. It also rejects if an event fits `match`, but `in` leaves out `topic`.
+ * Unless you pass `skipTrimmed`, it rejects if the state would lack trimmed events, or if it has `match` and one of its topics
+ * has a retention. It also rejects if an event fits `match`, but `in` leaves out `topic`.
  *
  * Rejects with the error of the callback, with GOETHE_CONFLICT after `attemptsMax` attempts, with
  * GOETHE_LIMIT after `timeoutMs`, and as `read` and `append` do. It never repeats an append whose outcome
@@ -109,8 +109,10 @@ export function decide<State>(
   topic: string,
   options: DecideOptions<State>,
   callback: Callback<State>,
+  surplus?: unknown,
 ): Promise<DecideResult<State>> {
   try {
+    checkNoSurplus('decide', surplus)
     return new Command(log, topic, options, callback).run()
   } catch (error) {
     // Not an async function, which would cost more promises for each decision.
@@ -157,7 +159,6 @@ class Command<State> {
   async run(): Promise<DecideResult<State>> {
     const basis = this.#basis
     const hasKey = this.#options.idempotencyKey !== undefined
-    if (!this.#options.skipTrimmed) checkRetentions(this.#log, this.#topic, basis.selector)
     const acquiring = this.#locks.take(this.#queryLockKey, this.#options.signal)
     if (acquiring !== undefined) await acquiring
     try {
@@ -179,8 +180,9 @@ class Command<State> {
             const receipt = await this.#log.append(this.#topic, events, basis.appendOptions(write))
             return this.#result(events, receipt, attempts)
           } catch (error) {
-            // Only GOETHE_CONFLICT proves that the append was not stored and that the state is out of date.
-            if (!isGoetheError(error, 'GOETHE_CONFLICT')) throw error
+            // Only these codes prove that the append was not stored.
+            if (isGoetheError(error, 'GOETHE_EVENT_NOT_FOUND')) await this.#explainRefusal()
+            else if (!isGoetheError(error, 'GOETHE_CONFLICT')) throw error
             if (isKeyConflict(error)) throw error
             this.#checkAttempts(attempts, error)
           }
@@ -202,6 +204,13 @@ class Command<State> {
       this.#releaseItemLock()
       this.#locks.pass(this.#queryLockKey)
     }
+  }
+
+  /** Throws why the log has refused an append that needs all events, unless that reason has just gone. */
+  async #explainRefusal(): Promise<void> {
+    await this.#basis.askIfComplete()
+    const { trimmedError } = this.#basis
+    if (trimmedError !== undefined) throw trimmedError
   }
 
   /** Appends a decision that has an idempotency key, or events for other topics. */

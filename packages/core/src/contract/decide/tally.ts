@@ -29,6 +29,8 @@ export class Tally<State> {
   isConsecutive = true
   /** After `watchStarts`: a topic whose first added event is not the first that it has had. */
   trimmedTopic: string | undefined
+  /** After `watchStarts`: true if a topic is trimmed that seems to have only dead letters of the others. */
+  hasTrimmedCopies = false
   readonly #topic: string
   readonly #selector: CheckedTopics
   readonly #options: FoldOptions<State>
@@ -108,7 +110,9 @@ export class Tally<State> {
     this.#begunTopics.add(event.topic)
     // The state leaves out the dead letters of its own events, so it loses nothing if those are trimmed.
     const hasOnlyCopies = this.#selector.type !== 'topic' && this.#isCopy(event)
-    if (event.sequence > 1 && !hasOnlyCopies) this.trimmedTopic ??= event.topic
+    if (event.sequence === 1) return
+    if (hasOnlyCopies) this.hasTrimmedCopies = true
+    else this.trimmedTopic ??= event.topic
   }
 
   #mayBeFirstOf(topic: string): boolean {

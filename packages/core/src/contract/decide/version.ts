@@ -3,7 +3,7 @@ import { type AbortSignalLike, unlessAborted } from '../api/abort-signal.js'
 import type { FoldLog } from '../api/decision-api.js'
 import type { ReadTopics } from '../api/read-api.js'
 import { abortedError } from '../errors.js'
-import { trimmedMark } from '../history/trimmed-mark.js'
+import { trimmedMark } from '../history/completeness.js'
 
 export interface Version {
   readonly point: string
@@ -50,7 +50,7 @@ export function redactionsOf({ removals }: Version): string {
   return removals.split('.')[0]!
 }
 
-/** True if the query names its topics, and a trim has removed events of one. */
+/** True if a trim has removed events of one of the topics. Release 0.14 tells that only for named ones. */
 export function hasTrims({ removals }: Version): boolean {
   return removals.endsWith(trimmedMark)
 }

@@ -1,6 +1,6 @@
 /**
- * The topics on which this program has set a retention, so that `decide` can refuse to read them. Other retentions do not
- * count, because an operator's change must not stop a command whose events it may never reach.
+ * The topics on which this program has set a retention. `decide` and `fold` go by them only beside a server or a schema of
+ * release 0.14, which does not tell of retentions itself.
  */
 import type { Retention } from '../api/topic-api.js'
 

@@ -3,7 +3,12 @@
  * the event index is enough to know that there are none. Otherwise the log reads them before it plans the commit.
  */
 import type { AppendPart, CheckedConflict } from '../../contract/append/append-part.js'
-import { readsTopic } from '../../contract/arguments/position.js'
+import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
+import {
+  type Completeness,
+  incompleteState,
+  unlimitedTopicsOf,
+} from '../../contract/history/completeness.js'
 import type { GoetheError } from '../../contract/errors.js'
 import { conflictWith, deletedSince } from '../../contract/append/refusals.js'
 import type { LabelAges } from '../state/label-ages.js'
@@ -22,6 +27,9 @@ interface ConflictsContext {
   headOf(topic: string): Pick<TopicHead, 'lastId'> | undefined
   /** The first id that a topic has had; undefined if the topic is not stored. */
   createdIdOf(topic: string): bigint | undefined
+  /** True if the log knows without a wait that the topic has no retention. */
+  isUnlimited(topic: string): boolean
+  completenessOf(topics: CheckedTopics): Promise<Completeness>
   wasDeletedSince(topic: string, id: bigint): Promise<boolean>
   /** Finds the first conflicting event that is stored. */
   find(conflict: CheckedConflict): Promise<LogEvent | undefined>
@@ -33,6 +41,8 @@ export class Conflicts {
   readonly #found = new Map<CheckedConflict, Pick<LogEvent, 'topic' | 'type' | 'id'> | undefined>()
   /** The conditions of the next commit whose topic was deleted after the caller read it. */
   readonly #outlived = new Set<CheckedConflict>()
+  /** The conditions of the next commit that need all events, and may lack some. */
+  readonly #incomplete = new Set<CheckedConflict>()
   /** The results of `#freeUpTo` for the next commit. */
   readonly #searched = new Map<CheckedConflict, bigint>()
 
@@ -45,6 +55,8 @@ export class Conflicts {
     const { unless } = part
     if (unless === undefined) return true
     if (this.#mayOutliveTopic(part)) return false
+    if (unless.needsAll && !unlimitedTopicsOf(part.topic, unless)?.every(this.#context.isUnlimited))
+      return false
     const { ages, lastId, headOf } = this.#context
     const { selector, query, after } = unless
     ages.start(lastId())
@@ -73,7 +85,12 @@ export class Conflicts {
   async load(part: AppendPart): Promise<void> {
     const { topic, unless } = part
     if (unless === undefined || this.isFree(part)) return
-    if (this.#mayOutliveTopic(part) && (await this.#context.wasDeletedSince(topic, unless.after))) {
+    if (unless.needsAll && (await this.#isIncomplete(topic, unless))) {
+      this.#incomplete.add(unless)
+    } else if (
+      this.#mayOutliveTopic(part) &&
+      (await this.#context.wasDeletedSince(topic, unless.after))
+    ) {
       this.#outlived.add(unless)
     } else {
       const event = await this.#context.find(unless)
@@ -85,6 +102,7 @@ export class Conflicts {
   /** The reason to refuse a part because of a stored event, if there is one. */
   refusal({ topic, unless }: AppendPart): GoetheError | undefined {
     if (unless === undefined) return undefined
+    if (this.#incomplete.has(unless)) return incompleteState(topic)
     if (this.#outlived.has(unless)) return deletedSince(topic, unless.after)
     const event = this.#found.get(unless)
     return event && conflictWith(topic, event)
@@ -93,8 +111,19 @@ export class Conflicts {
   /** Drops what was read. Call this after each planned commit. */
   clear(): void {
     if (this.#found.size > 0) this.#found.clear()
+    if (this.#incomplete.size > 0) this.#incomplete.clear()
     if (this.#outlived.size > 0) this.#outlived.clear()
     if (this.#searched.size > 0) this.#searched.clear()
+  }
+
+  async #isIncomplete(ownTopic: string, unless: CheckedConflict): Promise<boolean> {
+    const { completenessOf } = this.#context
+    const unlimited = unlimitedTopicsOf(ownTopic, unless)
+    if (unlimited === undefined)
+      return (await completenessOf(unless.selector)).trimmedTopic !== undefined
+    for (const topic of unlimited)
+      if ((await completenessOf({ type: 'topic', topic })).retention !== 'none') return true
+    return false
   }
 
   /** True if the part requires the same topic that its caller has read, but the present topic began later. */

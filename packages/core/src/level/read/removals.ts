@@ -5,12 +5,21 @@
 import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
 import { contentHash } from '../../contract/format/content-hash.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
-import { trimmedMark } from '../../contract/history/trimmed-mark.js'
+import { isOwnTopic } from '../../contract/format/own-records.js'
+import {
+  type Completeness,
+  kindOfRetentions,
+  namedTopics,
+  textOfCompleteness,
+} from '../../contract/history/completeness.js'
 import { isBytes } from '../../contract/support/kinds.js'
 import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
 import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ErasedTopics } from '../state/erased-topics.js'
-import type { TopicStates } from '../state/topic-state.js'
+import type { TopicState, TopicStates } from '../state/topic-state.js'
+import type { EarlyRetentions } from '../store/early-retentions.js'
+import { reading } from '../store/stored-entry.js'
+import { topicRange } from './topic-catalog.js'
 import type { WrittenOperation } from '../store/database.js'
 import { type PendingErasure, nameStartOfSpan } from '../store/erasure-records.js'
 import { within } from '../store/keyspace.js'
@@ -24,6 +33,13 @@ interface Version {
   redactions: Promise<string> | undefined
   /** Lasts until the next removal. It is random, because a counter would tell of other topics. */
   name: string | undefined
+  /** Only for a prefix: one of its topics that lacks its first event. */
+  trimmedTopic: Promise<string | undefined> | undefined
+}
+
+interface TopicFacts {
+  readonly states: TopicStates
+  readonly earlyRetentions: EarlyRetentions
 }
 
 export class Removals implements RemovalFeed {
@@ -63,17 +79,36 @@ export class Removals implements RemovalFeed {
     if (this.#store.isDeleting) await this.#store.written()
   }
 
-  /** Returns `redactions.name`; see `Version` and `trimmedMark`. It covers each removal that a read has met before the call. */
-  async versionOf(topics: CheckedTopics, states: TopicStates): Promise<string> {
+  /** Returns `redactions.name`; see `Version` and `Completeness`. It covers each removal that a read has met before the call. */
+  async versionOf(topics: CheckedTopics, facts: TopicFacts): Promise<string> {
     this.mark()
     await this.settle()
     const version = this.#version(topics)
     const name = (version.name ??= randomLogId().slice(-17))
     try {
       const redactions = await (version.redactions ??= this.#hashRedactions(topics))
-      return `${redactions}.${name}${(await hasTrims(topics, states)) ? trimmedMark : ''}`
+      return `${redactions}.${name}${textOfCompleteness(await this.completenessOf(topics, facts))}`
     } catch (error) {
       version.redactions = undefined
+      throw error
+    }
+  }
+
+  async completenessOf(topics: CheckedTopics, facts: TopicFacts): Promise<Completeness> {
+    this.mark()
+    if (this.#store.isDeleting) await this.#store.written()
+    if (topics.type !== 'prefix') {
+      const named: TopicState[] = []
+      for (const topic of namedTopics(topics))
+        named.push(facts.states.peek(topic) ?? (await facts.states.load(topic)))
+      return completenessOfStates(named, facts.earlyRetentions)
+    }
+    const version = this.#version(topics)
+    try {
+      const trimmedTopic = await (version.trimmedTopic ??= this.#findTrimmed(topics))
+      return { trimmedTopic, retention: 'none' }
+    } catch (error) {
+      version.trimmedTopic = undefined
       throw error
     }
   }
@@ -111,7 +146,8 @@ export class Removals implements RemovalFeed {
     for (const version of [this.#ofTopic.get(topic), ...this.#ofSeveral.values()]) {
       if (version === undefined || !readsTopic(version.topics, topic)) continue
       version.name = undefined
-      if (isErasure) version.redactions = undefined
+      if (isErasure) version.redactions = version.trimmedTopic = undefined
+      else if (!isOwnTopic(topic)) version.trimmedTopic = Promise.resolve(topic)
     }
     this.listener?.noteRemoval(topic, isErasure)
     if (isErasure) this.onErasure()
@@ -124,8 +160,21 @@ export class Removals implements RemovalFeed {
     let version = versions.get(key)
     if (version !== undefined) return version
     if (versions.size >= (isOne ? removalTopicsMax : removalSelectorsMax)) versions.clear()
-    versions.set(key, (version = { topics, redactions: undefined, name: undefined }))
+    versions.set(
+      key,
+      (version = { topics, redactions: undefined, name: undefined, trimmedTopic: undefined }),
+    )
     return version
+  }
+
+  async #findTrimmed(topics: CheckedTopics & { type: 'prefix' }): Promise<string | undefined> {
+    const store = this.#store
+    for await (const [key, value] of store.scan(topicRange(store, topics.prefix, undefined))) {
+      const topic = store.keyspaces.topics.text(key)
+      const { trimmed } = reading('topics', key, topic, () => decodeTopicRecord(value))
+      if (trimmed.sequence > 0 && topics.matches(topic) && !isOwnTopic(topic)) return topic
+    }
+    return undefined
   }
 
   async #hashRedactions(topics: CheckedTopics): Promise<string> {
@@ -142,12 +191,14 @@ export class Removals implements RemovalFeed {
   }
 }
 
-async function hasTrims(topics: CheckedTopics, states: TopicStates): Promise<boolean> {
-  if (topics.type === 'prefix') return false
-  for (const topic of topics.type === 'topic' ? [topics.topic] : topics.topics) {
-    if ((states.peek(topic) ?? (await states.load(topic))).trimmed.sequence > 0) return true
+function completenessOfStates(states: readonly TopicState[], early: EarlyRetentions): Completeness {
+  const retentions = states.map(({ topic, record }) =>
+    record === undefined ? early.byTopic.get(topic) : record.retention,
+  )
+  return {
+    trimmedTopic: states.find(({ trimmed }) => trimmed.sequence > 0)?.topic,
+    retention: kindOfRetentions(retentions),
   }
-  return false
 }
 
 function nameStartsOf(topics: CheckedTopics): string[] {

@@ -1,6 +1,10 @@
 /** Finds the topics in which retention has redacted events that it could not trim. A read with a tag does not see those. */
-import { type BasicLogApi, type TopicDescription, isGoetheError } from '@goethe/core'
-import { type CheckedTopics, literally, topicPages } from '@goethe/core/internal'
+import type { BasicLogApi } from '../api/api.js'
+import type { TopicDescription } from '../api/topic-api.js'
+import type { CheckedTopics } from '../arguments/position.js'
+import { isGoetheError } from '../errors.js'
+import { literally } from '../read/star-topics.js'
+import { topicPages } from '../expiry/topic-searches.js'
 
 /** So many descriptions share their reads. */
 const topicsInFlightMax = 100
