@@ -151,12 +151,39 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       for (const size of [500, 10, 10, 10, 10]) await log.append('sized', 'x'.repeat(size))
       await open('topics/sized', 'Retention')
       await user.assertPreview('Size', '530 B', /^This removes no event/)
-      await user.assertPreview(
-        'Size',
-        '15 B',
-        /^This removes (up to )?3 events of 5, all before #4/,
-      )
+      await user.assertPreview('Size', '15 B', /^This removes 3 events of 5, all before #4/)
       await setRetention('sized', 2)
+    })
+
+    test('a retention by size counts late events exactly, and says what it stops', async () => {
+      await log.append('mixed', Array<string>(270).fill('x'.repeat(100)))
+      const time = new Date(Date.now() - 50 * dayMs)
+      await log.append('mixed', Array<string>(30).fill('x'.repeat(1000)), { time })
+      await open('topics/mixed', 'Retention')
+      await user.assertPreview('Size', '30 kB', /^This removes 270 events of 300, all before #271/)
+      await user.dialog.getByText(/decide and fold .* workflows refuse .* lift the/).waitFor()
+      await setRetention('mixed', 30)
+    })
+
+    test('a trim refuses a bare number, and shows the span of time that goes', async () => {
+      for (const day of ['2024-03-05', '2024-02-05', '2020-09-30'])
+        await log.append('spanned', day, { time: new Date(`${day}T12:00Z`) })
+      await open('topics/spanned', 'Trim')
+      await user.dialog.getByLabel('Remove events before').fill('3')
+      await user.dialog.getByText('-3d for an age in days, or #3 for a sequence').waitFor()
+      expect(await user.button('Remove').isDisabled()).toBe(true)
+      const span = /^This removes 2 events of 3, all before #3, from 2024-02-05 .* to 2024-03-05 /
+      await user.assertPreview('Remove events before', '#3', span)
+    })
+
+    test('the cursor of a projection has no Move, and says how to skip an event', async () => {
+      await log.append('summed', numbers(2))
+      await log.reportProjection('summed', 'sums', { version: 1, state: 'ok' })
+      await log.cursor('summed', 'projection-sums', { hold: 'bounded' }).seek('start')
+      await deployment.catchUp?.()
+      await user.open('consumers/projection-sums?of=summed')
+      await user.page.getByText('To skip an event, let apply ignore it').waitFor()
+      expect(await user.button('Move').count()).toBe(0)
     })
 
     test('a retention counts holds', async () => {
@@ -180,7 +207,7 @@ describe.skipIf(!hasChromium)('the actions of the console', () => {
       await user.assertPreview(
         'Remove events before',
         'now',
-        /Their dead letters go too.* count as lost/,
+        /It removes 2 dead letters.* count as lost/,
       )
       await user.confirm('Remove')
       await expect.poll(async () => (await log.cursors({ topic: 'faxes' }))[0]!.lost).toBe(2)

@@ -291,7 +291,9 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
   test('a retention waits for the present limits, and keeps those that the user leaves alone', async () => {
     await log.append('kept', 'one')
     await log.setRetention('kept', { ageMs: 86_400_000 })
-    await user.page.route('**/v1/topics/kept', (route) => route.fulfill({ status: 502 }))
+    await user.page.route(/v1\/topics\/kept($|\/removal-preview)/, (route) =>
+      route.fulfill({ status: 502 }),
+    )
     await user.open('topics/kept')
     await user.button('Retention').click()
     await user.dialog.getByText('The present limits are unknown').waitFor()
@@ -309,18 +311,18 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await user.open('topics/stale')
     await user.button('Retention').click()
     await user.assertPreview('Number of events', '100', /^This removes no event/)
-    await user.page.route('**/v1/topics/stale', (route) => route.fulfill({ status: 502 }))
+    await user.page.route('**/v1/topics/stale/removal-preview?*', (route) =>
+      route.fulfill({ status: 502 }),
+    )
     await user.returnToTab()
     await user.assertTexts('dialog .warning').toEqual([expect.stringMatching(/is unknown.* 502/)])
   })
 
-  test('a retention by size says that a batch may stay', async () => {
+  test('a retention by size counts no event of a batch that stays', async () => {
     await log.append('batch', range(100, 199))
     await user.open('topics/batch')
     await user.button('Retention').click()
-    await user.assertPreview('Size', '30 B', /up to 90 events.* written together may stay/)
-    await user.confirm('Set')
-    await user.assertOutcome('success', /written together may stay/)
+    await user.assertPreview('Size', '30 B', /^This removes no event/)
   })
 
   test('a trim without a count removes no event that arrives after its warning', async () => {
@@ -429,14 +431,18 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     caller = { name: 'keeper', grants: [{ topics: 'blind', rights: ['admin', 'read'] }] }
     await user.open('topics/blind')
     await user.button('Trim').click()
-    await user.assertPreview('Remove events before', 'end', /^This removes up to 10 events/)
+    await user.assertPreview(
+      'Remove events before',
+      'end',
+      /^This removes no event. audit holds 10/,
+    )
   })
 
-  test('a retention by size estimates a large loss', async () => {
+  test('a retention by size counts a large loss', async () => {
     await log.append('large', Array<string>(500).fill('x'.repeat(10_000)))
     await user.open('topics/large?type=None')
     await user.button('Retention').click()
-    await user.assertPreview('Size', '2 MB', /^This removes about 300 events of 500/)
+    await user.assertPreview('Size', '2 MB', /^This removes (29\d|300) events of 500/)
   })
 
   test('a row with deeply nested JSON opens', async () => {

@@ -241,6 +241,13 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     expect(new URL(page.url()).hash).toBe('#/consumers/executor?of=workflows')
   })
 
+  test.for(['keeper', 'executor'])('offers no Move for the cursor %s', async (name) => {
+    await work({ [`kept-${name}`]: 'collect' })
+    await logIn('admin', `consumers/${name}?of=workflows`)
+    await page.getByText(/You cannot move this cursor.* To end a run, cancel it/).waitFor()
+    expect(await button('Move').count()).toBe(0)
+  })
+
   test('says that the retry of a child does not continue its parent', async () => {
     await work({ pandora: 'sell' })
     await logIn('operator', 'workflows/pandora%2Fpaper')

@@ -191,6 +191,9 @@ const callsOfMethods: Record<Method, Calls> = {
       await log.trim('invoices', { before: new Date() })
     },
   },
+  previewRemoval: {
+    'a trim of a long topic': ({ log }) => log.previewRemoval('orders', { before: 'end' }),
+  },
   setRetention: { 'of a long topic': ({ log }) => log.setRetention('orders', { ageMs: yearMs }) },
   enforceRetention: {
     async 'with ten events due'({ log, fresh, begin }) {

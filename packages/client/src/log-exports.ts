@@ -88,6 +88,8 @@ export type {
   RunOptions,
   Receipt,
   ReportOptions,
+  Removal,
+  RemovalPreview,
   Retention,
   Occurrence,
   Recurrence,

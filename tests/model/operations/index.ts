@@ -70,6 +70,7 @@ export function featuresOf(world: World) {
       run: () => (usesUpTo() ? projections.catchUpTo() : projections.catchUp()),
     },
     trim: { weight: 5, effect: 'removes', run: () => removals.trim() },
+    previewTrim: { weight: 2, effect: 'removes', run: () => removals.previewTrim() },
     retain: {
       weight: 2,
       effect: 'removes',

@@ -53,6 +53,7 @@ export type Methods = [
       describe: 'describe'
       histogram: 'histogram'
       trim: 'trim'
+      previewRemoval: 'previewTrim'
       redact: 'redact'
       waitForErasure: 'waitForErasure'
       setRetention: 'retain'

@@ -122,6 +122,32 @@ export class Removals {
     })
   }
 
+  /** Previews a trim, and carries it out as the console does. */
+  async previewTrim(): Promise<void> {
+    const { world } = this
+    const { history, round } = world
+    const topic = world.choose.topic()
+    const before = world.choose.time()
+    const span = world.begin('previewRemoval', { topic, before })
+    const call = world.log.previewRemoval(topic, { before }).catch((error: Error) => {
+      if (!(before instanceof Date && error.message.includes('future'))) throw error
+      return undefined
+    })
+    const preview = await world.end(span, orCode(call, 'GOETHE_TOPIC_NOT_FOUND'))
+    if (typeof preview !== 'object') return
+    await this.trim(topic, preview.beforeId)
+    round.judges.push(() => {
+      if (round.callers > 1 || round.hasFault || round.isDamaged) return
+      const wanted = history.of(topic).filter(({ id }) => id < preview.beforeId)
+      const least = wanted.filter((event) => event.mustBeIn({ topics: topic }, span))
+      const most = wanted.filter((event) => event.mayBeIn({ topics: topic }, span))
+      const { count, earliestTime, latestTime } = preview
+      check(promise, least.length <= count && count <= most.length, preview, 'for', most)
+      const outside = least.find(({ timeMs }) => timeMs! < +earliestTime! || timeMs! > +latestTime!)
+      check(promise, outside === undefined, preview, 'leaves out the time of', outside)
+    })
+  }
+
   /** Changes the retention of some topics, and enforces that of all. */
   async retain(topics = [this.world.choose.topic()]): Promise<void> {
     const { world, holders } = this

@@ -118,7 +118,7 @@ describe('a file with its newest row first', () => {
   test('continues an import that has kept the order of the file', async () => {
     const line = '--topic a --time-field at --data-field n --delimiter ,'
     await goethe(wordsOf(`import ${line}`), table('6 5 4').join('\n'))
-    await goethe(wordsOf('trim a --before 2 --yes'))
+    await goethe(wordsOf('trim a --before seq:2 --yes'))
     expect(await load(table('6 5 4 3 2'), '--data-field n --resume')).toMatchObject({ code: 0 })
     expect(await days()).toBe('5 4 3 2')
   })

@@ -435,9 +435,9 @@ describe('keeping and removing', () => {
   })
 
   test('on a terminal it asks', async () => {
-    const no = await goethe(['trim', 'a', '-b', '3'], { terminal: true, input: 'n\n' })
+    const no = await goethe(['trim', 'a', '-b', 'seq:3'], { terminal: true, input: 'n\n' })
     expect(no.code).toBe(1)
-    const yes = await goethe(['trim', 'a', '-b', '3'], { terminal: true, input: 'y\n' })
+    const yes = await goethe(['trim', 'a', '-b', 'seq:3'], { terminal: true, input: 'y\n' })
     expect(yes).toMatchObject({ code: 0, stdout: '2 events of a removed\n' })
   })
 

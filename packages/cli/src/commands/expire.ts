@@ -10,6 +10,7 @@ import { escapeControls } from '../output/payload.js'
 import { confirm } from '../removal/confirm.js'
 import { withoutRemovals } from '../removal/without-removals.js'
 import type { Shell } from '../shell.js'
+import { lacksPreviews, noPreviewText } from '../removal/removal.js'
 
 interface Options extends LogCommandOptions {
   age: number
@@ -36,14 +37,15 @@ export function expireCommand(shell: Shell): Command {
       const name = escapeControls(`${prefix}*`)
       await withLog(shell, options, { create: false }, async (log) => {
         if (options.dryRun || !options.yes) {
-          const planned = await expireTopics(withoutRemovals(log), prefix, expiry).catch(
-            throwOfTopic,
-          )
-          const text = `This removes ${amountText(planned)} of ${name}${heldText(planned)}.`
-          if (options.dryRun && json) return output.json({ prefix, dryRun: true, ...planned })
-          if (options.dryRun) return output.line(text)
-          await notes.line(text)
-          await confirm(shell, `Remove ${amountText(planned)} of ${name} for good?`, options)
+          const planned = await expireTopics(withoutRemovals(log), prefix, expiry).catch(noPlan)
+          const amount = planned ? amountText(planned) : 'the old events'
+          const text = planned
+            ? `This removes ${amount} of ${name}${heldText(planned)}.`
+            : noPreviewText
+          if (options.dryRun && !json) return output.line(text)
+          if (!options.dryRun || !planned) await notes.line(text)
+          if (options.dryRun) return output.json({ prefix, dryRun: true, ...planned })
+          await confirm(shell, `Remove ${amount} of ${name} for good?`, options)
         }
         const result = await expireTopics(log, prefix, expiry)
         if (json) return output.json({ prefix, ...result })
@@ -61,8 +63,7 @@ A deleted topic loses its consumers and its retention, its dead letters are eras
 again with sequence 1.
 
 The command first prints what it will remove. Then it asks for confirmation, unless you pass --yes.
-Without a terminal, --yes is required (otherwise, the exit code is ${exitCode.wrongUsage}). That count assumes that a
-consumer with a query holds all of its unprocessed events, so the command may remove more.`,
+Without a terminal, --yes is required (otherwise, the exit code is ${exitCode.wrongUsage}).`,
     ],
     examples: [
       [
@@ -78,7 +79,8 @@ consumer with a query holds all of its unprocessed events, so the command may re
 }
 
 /** After the error of one topic, a run says that it has expired the others. A dry run has expired none. */
-function throwOfTopic(error: unknown): never {
+function noPlan(error: unknown): undefined {
+  if (lacksPreviews(error)) return undefined
   const isOfTopic =
     isGoetheError(error, 'GOETHE_CORRUPT') || isGoetheError(error, 'GOETHE_FORBIDDEN')
   throw isOfTopic && isGoetheError(error.cause) ? error.cause : error

@@ -1,15 +1,14 @@
-import { type EventLogApi, type Retention, isGoetheError } from '@goethe/core'
-import { plural } from '@goethe/core/internal'
+import { type EventLogApi, type RemovalPreview, type Retention, isGoetheError } from '@goethe/core'
+import { plural, retentionNotice } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { canAsk, confirm } from '../removal/confirm.js'
 import { parseAge } from '../arguments/duration.js'
-import { ifAllowed } from '../listing/if-allowed.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { escapeControls } from '../output/payload.js'
 import { parseCount, parseSize } from '../arguments/quantity.js'
-import { removalByRetention, removalText } from '../removal/removal.js'
+import { letterText, previewOrReason, removalText } from '../removal/removal.js'
 import { retentionText } from '../output/retention-text.js'
 import type { Shell } from '../shell.js'
 import { noteHolders } from '../removal/holders.js'
@@ -59,8 +58,11 @@ several limits, an event is removed as soon as it exceeds one of them. The proce
 open enforces the limits about once a minute. Events that a consumer or a projection holds are
 kept. Within --size, so is an event with an idempotency key until it is a day old, with all later
 ones. The age counts from an event's time, but each event stays for a day after its arrival, or for
-the age if that is shorter. The command first prints how many events it will remove, and up to which
+the age if that is shorter. The command first prints how many events it will remove, and their span of
 time. On a terminal, it then asks for confirmation; otherwise, it continues.
+
+While a topic has a retention, decide and fold with a match on it reject. Under --count or --size,
+workflows also refuse to watch it. Both work again after --clear, or if they pass skipTrimmed.
 
 Units: kB, MB and GB are powers of 1000; KiB, MiB and GiB are powers of 1024. A day has 24 hours.
 Write minutes as min, because m could mean months. For all formats, see docs/reference/values.md.`,
@@ -73,9 +75,7 @@ Write minutes as min, because m could mean months. For all formats, see docs/ref
   })
 }
 
-/**
- * Prints how many events the new limits remove, and asks for confirmation if there is a terminal.
- */
+/** Prints what the new limits do, and asks for confirmation if there is a terminal. */
 async function announce(
   shell: Shell,
   log: EventLogApi,
@@ -83,43 +83,31 @@ async function announce(
   retention: Retention,
   options: Options,
 ): Promise<void> {
-  const removal = await ifAllowed(removalByRetention(log, topic, retention)).catch(
-    (error: unknown) => {
-      if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return 'no topic' as const
-      throw error
-    },
-  )
   const name = escapeControls(topic)
-  if (removal === 'no topic')
-    return shell.notes.line(
-      `There is no topic ${name} yet. It gets the retention with its first event.`,
-    )
-  if (removal === undefined) {
-    await shell.notes.line(
-      `The number of events to remove is unknown: you have no permission to read ${name}.`,
-    )
-    return
-  }
-  const { count, laterCount, redacts } = removal
-  if (count + laterCount === 0 && !redacts) return
-  if (count > 0)
-    await shell.notes.line(
-      `${removalText(topic, removal)} This happens within about a minute while the log is open. ` +
+  const preview = await previewOrReason(log, topic, { retention }).catch((error: unknown) => {
+    if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) throw error
+    return `There is no topic ${name} yet. It gets the retention with its first event.`
+  })
+  const effects = typeof preview === 'string' ? [preview] : effectsOf(topic, preview)
+  for (const line of [...effects, retentionNotice(retention)]) await shell.notes.line(line)
+  if (canAsk(shell)) await confirm(shell, `Set this retention of ${name}?`, options)
+}
+
+function effectsOf(topic: string, preview: RemovalPreview): string[] {
+  const { count, delayedCount, heldBy, leavesOlder, deadLetterCount } = preview
+  const name = escapeControls(topic)
+  return [
+    count > 0 &&
+      `${removalText(topic, preview)} This happens within about a minute while the log is open. ` +
         'After that, events are removed as soon as they exceed a limit.',
-    )
-  if (laterCount > 0)
-    await shell.notes.line(
-      `Within a day, this removes ${plural(laterCount, 'event')} of ${name} with an old time and a recent arrival.`,
-    )
-  if (redacts)
-    await shell.notes.line(
+    delayedCount > 0 &&
+      (heldBy === undefined
+        ? `Within a day, this removes ${plural(delayedCount, 'event')} of ${name} that the log still spares.`
+        : `Once the hold of ${escapeControls(heldBy)} ends, this removes ${plural(delayedCount, 'more event')}.`),
+    deadLetterCount > 0 && letterText(deadLetterCount),
+    leavesOlder &&
       `${name} has older events behind younger ones. Reads by time leave them out at once, and retention redacts them once all cursors and consumers have passed them.`,
-    )
-  const question =
-    count + laterCount === 0
-      ? `Redact these events of ${name} for good?`
-      : `Remove ${plural(count + laterCount, 'event')} of ${name} for good?`
-  if (canAsk(shell)) await confirm(shell, question, options)
+  ].filter((line) => line !== false)
 }
 
 /** Returns null to clear the retention, and undefined to leave it as it is. */

@@ -125,7 +125,7 @@ describe('with a server', () => {
 
   test('events are trimmed, limited by retention, and deleted', async () => {
     await goethe(['append', 'orders', 'Faust', 'Egmont'])
-    expect(await json('trim', 'orders', '-b', '2', '--yes')).toMatchObject([{ count: 1 }])
+    expect(await json('trim', 'orders', '-b', 'seq:2', '--yes')).toMatchObject([{ count: 1 }])
     expect(await json('retention', 'orders', '--count', '5')).toEqual([
       { topic: 'orders', retention: { count: 5 } },
     ])

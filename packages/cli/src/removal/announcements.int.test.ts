@@ -10,6 +10,9 @@ import {
 } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
 
+const firstTwo =
+  'This removes 2 events of a up to #2, from 2026-01-01T00:00:00Z to 2026-01-02T00:00:00Z; 1 remains.'
+
 let data: string
 
 beforeEach(async () => {
@@ -28,13 +31,13 @@ test('a trim by time announces the dead letters that it takes along', async () =
   await goethe(['consume', 'a', '-c', 'job', '--max-attempts', '1', '--exec', 'exit 3', '--drain'])
   const trim = (...args: string[]) => goethe(['trim', 'a', '--before', ...args])
   expect((await trim('seq:1', '--dry-run', '--text')).stdout).not.toContain('dead letter')
-  expect((await trim('end', '--yes')).stderr).toContain('Up to 3 dead letters')
+  expect((await trim('end', '--yes')).stderr).not.toContain('dead letter')
   expect(jsonLines((await trim('now', '--dry-run', '--json')).stdout)).toEqual([
     { topic: 'a', wouldRemove: 0, wouldRemoveDeadLetters: 3 },
   ])
   const unasked = await trim('now')
   expect(unasked.code).toBe(2)
-  expect(unasked.stderr).toMatch(/Up to 3 dead letters .* count as lost/)
+  expect(unasked.stderr).toMatch(/This removes 3 dead letters.* count as lost/)
   await trim('now', '--yes')
   expect(jsonLines((await goethe(['cursors', 'a', '--json'])).stdout)).toMatchObject([{ lost: 3 }])
 })
@@ -104,26 +107,24 @@ describe('a command announces what it removes', () => {
     const { code, stderr } = await goethe(['trim', 'a', '--before', '2026-01-03', '--yes'])
     expect({ code, stderr }).toEqual({
       code: 0,
-      stderr: 'This removes 2 events of a, up to #2 of 2026-01-02T00:00:00Z; 1 remains.\n',
+      stderr: `${firstTwo}\n`,
     })
   })
 
   test('trim, with the consumer that holds the rest', async () => {
     await goethe(['seek', 'a', 'seq:2', '--consumer', 'billing', '--hold'])
     const { stderr } = await goethe(['trim', 'a', '--before', 'now', '--yes'])
-    expect(stderr).toContain('This removes 1 event of a, up to #1 of 2026-01-01T00:00:00Z')
+    expect(stderr).toContain('This removes 1 event of a up to #1, from 2026-01-01T00:00:00Z')
     expect(stderr).toContain('2 remain; consumer billing holds the events after them.')
     const dryRun = await goethe(['trim', 'a', '--before', 'now', '--dry-run'])
     expect(jsonLines(dryRun.stdout)).toEqual([{ topic: 'a', wouldRemove: 0, heldBy: 'billing' }])
   })
 
   test.each([
-    [['--count', '1'], 'This removes 2 events of a, up to #2 of 2026-01-02T00:00:00Z; 1 remains.'],
-    [
-      ['--age', '1 hour'],
-      'This removes 3 events of a, up to #3 of 2026-01-03T00:00:00Z; none remains.',
-    ],
-    [['--size', '19'], 'This removes 2 events of a, up to #2'],
+    [['--count', '1'], firstTwo],
+    // A log that opens long after its last event doubts the clock for a day.
+    [['--age', '1 hour'], 'Within a day, this removes 1 event of a '],
+    [['--size', '19'], firstTwo],
   ])('retention with %j', async (bounds, sentence) => {
     const { code, stderr } = await goethe(['retention', 'a', ...bounds])
     expect(code).toBe(0)
@@ -139,8 +140,12 @@ describe('a command announces what it removes', () => {
     expect(await goethe([...args, '--yes'], { terminal: true })).toMatchObject({ code: 0 })
   })
 
-  test('retention, but not if it removes nothing yet', async () => {
-    expect(await goethe(['retention', 'a', '--count', '3'])).toMatchObject({ code: 0, stderr: '' })
+  test('retention, and what it stops, also if it removes nothing yet', async () => {
+    const { code, stderr } = await goethe(['retention', 'a', '--count', '3'])
+    expect(code).toBe(0)
+    expect(stderr).toMatch(
+      /^While .* decide and fold .* workflows refuse .* lift the retention.*\n$/,
+    )
   })
 
   test('delete', async () => {
@@ -163,6 +168,7 @@ describe('a command announces what it removes', () => {
 describe('an ambiguous or misspelt command removes nothing', () => {
   test.each([
     [['trim', 'a', '--before', '20190503', '--yes'], '2019-05-03 where it is a time'],
+    [['trim', 'a', '--before', '3', '--yes'], '-3d for days, or seq:3'],
     [['trim', 'a', '--before', '-6m', '--yes'], '-6min where it is minutes'],
     [['retention', 'a', '--age', '6m'], '6min where it is minutes, or 183d where it is months'],
   ])('%j', async (args, readings) => {
@@ -205,7 +211,7 @@ function goethe(args: readonly string[], options: RunOptions = {}): Promise<RunR
 test('a retention announces that an import stays for its day', async () => {
   await goethe(['append', 'a', '--time-field', 'at'], { input: '{"at":"2026-01-04"}' })
   const { stderr } = await goethe(['retention', 'a', '--age', '30d'])
-  expect(stderr).toMatch(/removes 3 events of a, .*\nWithin a day, this removes 1 event of a /)
+  expect(stderr).toMatch(/removes 3 events of a up to .*\nWithin a day, this removes 1 event of a /)
 })
 
 test('a trim tells of older events that stay, and fails if they are a day older', async () => {

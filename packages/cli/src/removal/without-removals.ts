@@ -1,6 +1,5 @@
 import { type CursorDescription, type EventLogApi, type ExpiryLog, GoetheError } from '@goethe/core'
 import { holdsOfManyTopics } from './holding-cursors.js'
-import { removalBefore } from './removal.js'
 
 /** Returns a log for a dry run of `expireTopics`. Its trims and deletions only predict their outcome. */
 export function withoutRemovals(log: EventLogApi): ExpiryLog {
@@ -10,9 +9,9 @@ export function withoutRemovals(log: EventLogApi): ExpiryLog {
     topics: (options) => log.topics(options),
     describe: (topic) => log.describe(topic),
     history: (options) => log.history(options),
-    async trim(topic, { before }) {
-      const { count, last, heldBy } = await removalBefore(log, topic, before, await holdsOf(topic))
-      return { count, throughSequence: last?.sequence ?? 0, heldBy }
+    async trim(topic, options) {
+      const { count, throughSequence, heldBy } = await log.previewRemoval(topic, options)
+      return { count, throughSequence, heldBy }
     },
     async deleteTopic(topic) {
       if (await isInUse(log, topic, await holdsOf(topic)))
@@ -29,5 +28,5 @@ async function isInUse(
 ): Promise<boolean> {
   if ((await log.scheduled(topic, { limit: 1 })).length > 0) return true
   if (holds.some((cursor) => cursor.hold && cursor.topic === topic)) return true
-  return (await removalBefore(log, topic, 'end', holds)).heldBy !== undefined
+  return (await log.previewRemoval(topic, { before: 'end' })).heldBy !== undefined
 }

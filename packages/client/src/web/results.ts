@@ -8,6 +8,7 @@ import type {
   HistogramBucket,
   ProjectionDescription,
   ProjectionError,
+  RemovalPreview,
   RunningEvent,
   TopicDescription,
   TrimResult,
@@ -50,6 +51,22 @@ export function trimOfJson({
   const result = { count, throughSequence, heldBy }
   if (oldestLeft === undefined) return { ...result, lacksOldestLeft: true }
   return oldestLeft === null ? result : { ...result, oldestLeft: new Date(oldestLeft) }
+}
+
+export type PreviewJson = Omit<RemovalPreview, 'beforeId' | 'earliestTime' | 'latestTime'> & {
+  beforeId: string
+  earliestTime?: string
+  latestTime?: string
+}
+
+export function previewOfJson({ earliestTime, latestTime, ...json }: PreviewJson): RemovalPreview {
+  return {
+    ...json,
+    beforeId: BigInt(json.beforeId),
+    earliestTime: earliestTime === undefined ? undefined : new Date(earliestTime),
+    latestTime: latestTime === undefined ? undefined : new Date(latestTime),
+    heldBy: json.heldBy,
+  }
 }
 
 export function cursorOfJson({

@@ -33,6 +33,8 @@ import type {
   Receipt,
   RedactOptions,
   RedactResult,
+  Removal,
+  RemovalPreview,
   ReplayOptions,
   ReplayResult,
   ReportOptions,
@@ -68,6 +70,7 @@ import {
   checkReadTopics,
   checkRedact,
   checkDiscard,
+  checkRemoval,
   checkReplay,
   checkReport,
   checkRetention,
@@ -85,11 +88,9 @@ import {
   exactHistogram,
   exactPeriod,
   exactRemoteTrim,
-  timeOfTrim,
-  trimResultOf,
-  isTimePosition,
   hasConditions,
   isStarTopic,
+  isTimePosition,
   itemsOf,
   nameBytes,
   optionsToSchedule,
@@ -97,17 +98,19 @@ import {
   readStarTopic,
   shareRetentions,
   starCheckOf,
+  textOfTime,
+  timeOfTrim,
   withLookUpCheck,
   topicsArgument,
+  trimResultOf,
   warnOfRedaction,
   wholeCursorList,
   wholeScheduledList,
   wholeTopicList,
-  textOfTime,
   withJson,
-  withoutIndex,
   withPeriodRefusal,
   withTimeSpan,
+  withoutIndex,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError, deleting } from '../connection/error-kinds.js'
@@ -128,12 +131,14 @@ import {
   type BucketJson,
   type ConsumerJson,
   type CursorJson,
+  type PreviewJson,
   type ProjectionJson,
   type TopicJson,
   type TrimJson,
   bucketOfJson,
   consumerOfJson,
   cursorOfJson,
+  previewOfJson,
   projectionOfJson,
   topicOfJson,
   trimOfJson,
@@ -408,6 +413,22 @@ export class WebClient implements BasicLogApi {
         : { before: textOfTime(time, true), byTime: true }
     const json = await this.#holds.beforeRemoval(topic, () => this.#post<TrimJson>(path, body))
     return await trimResultOf(this, topic, time, trimOfJson(json))
+  }
+
+  async previewRemoval(topic: string, removal: Removal): Promise<RemovalPreview> {
+    this.#assertOpen()
+    const checked = checkRemoval(topic, removal)
+    const query =
+      'before' in checked ? { before: await this.#textOfTrim(topic, checked) } : checked.retention
+    const request = { path: `${pathOf(topic)}/removal-preview`, query: { ...query } }
+    const ask = (): Promise<PreviewJson> => this.#call(request)
+    return previewOfJson(await this.#holds.beforeRemoval(topic, ask))
+  }
+
+  async #textOfTrim(topic: string, options: TrimOptions): Promise<string> {
+    const first = checkTrim(topic, await exactRemoteTrim(this, options, this.#clock))
+    const time = timeOfTrim(first)
+    return time === undefined ? positionText(first) : textOfTime(time, true)
   }
 
   async projections(): Promise<ProjectionDescription[]> {

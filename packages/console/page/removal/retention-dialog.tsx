@@ -1,4 +1,4 @@
-import { withoutMark } from '@goethe/core/internal'
+import { retentionNotice, withoutMark } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
@@ -13,9 +13,7 @@ import type { Retention } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
-import { isInPostgres } from '../server/status.js'
-import { extentText } from './removal.js'
-import { type RetentionRemoval, previewRetention } from './retention-preview.js'
+import { type RemovalPreview, extentText, letterText, previewRemoval } from './removal-preview.js'
 
 const limits = [
   { name: 'ageMs', label: 'Age', hint: '30d', parse: typedAge, print: durationInWords },
@@ -46,7 +44,7 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
     parsed.flatMap((one, at) => (one && 'value' in one ? [[limits[at]!.name, one.value]] : [])),
   )
   const preview = usePreview(isValid && !isEmpty ? retention : undefined, (wanted, options) =>
-    previewRetention(topic, wanted, options),
+    previewRemoval(topic, wanted, options),
   )
   const apply = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'retention'])
@@ -54,7 +52,7 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
     const removal = isEmpty
       ? ''
       : ' The log removes the rest within about a minute, unless it is held.'
-    return done(`${topic} keeps ${retentionText(retention)} now.${removal}${batchText(retention)}`)
+    return done(`${topic} keeps ${retentionText(retention)} now.${removal}`)
   }
   return (
     <Dialog
@@ -81,10 +79,8 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
         />
       ))}
       <Problem text={problem && `The present limits are unknown. ${problem}`} />
-      <ActionPreview
-        preview={preview}
-        textOf={(effect) => effectText(effect) + (effect?.count ? batchText(retention) : '')}
-      />
+      <ActionPreview preview={preview} textOf={effectText} />
+      {!isEmpty && <p>{retentionNotice(retention)}</p>}
     </Dialog>
   )
 }
@@ -99,23 +95,21 @@ export function retentionText(retention: Retention | null): string {
   return parts.length === 0 ? 'everything' : `at most ${parts.join(', ')}`
 }
 
-function batchText({ bytes }: Retention): string {
-  return bytes === undefined || isInPostgres.value
-    ? ''
-    : ' Events that were written together may stay until all of them exceed the size.'
-}
-
-function effectText(own: RetentionRemoval | null): string {
-  const { hold } = own ?? {}
+function effectText(preview: RemovalPreview | null): string {
+  const none = 'This removes no event of the topic now.'
+  if (preview === null) return none
+  const { count, delayedCount, heldBy, leavesOlder, deadLetterCount } = preview
   const sentences = [
-    own?.count ? `This removes ${extentText(own)}.` : 'This removes no event of the topic now.',
-    hold &&
-      `${hold.consumer} holds ${plural(hold.count, 'more event')}, until it has finished them.`,
-    own?.laterCount &&
-      `Within a day, it removes ${plural(own.laterCount, 'event')} with an old time and a recent arrival.`,
-    own?.redacts &&
+    count > 0 ? `This removes ${extentText(preview)}.` : none,
+    delayedCount > 0 &&
+      (heldBy === undefined
+        ? `Within a day, it removes ${plural(delayedCount, 'event')} that the log still spares.`
+        : `${heldBy} holds ${plural(delayedCount, 'more event')}, until it has finished them.`),
+    letterText(preview),
+    leavesOlder &&
       'Older events behind younger ones vanish from reads by time, and are redacted once all cursors and consumers have passed them.',
-    (own?.count || own?.laterCount || own?.redacts) && 'Removed events cannot come back.',
+    (count + delayedCount + deadLetterCount > 0 || leavesOlder) &&
+      'Removed events cannot come back.',
   ]
   return sentences.filter(Boolean).join(' ')
 }

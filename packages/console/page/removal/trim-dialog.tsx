@@ -22,8 +22,13 @@ import { idText } from '../server/ids.js'
 import { logNow } from '../server/log-time.js'
 import { pathOf } from '../server/path.js'
 import { type RequestOptions, call } from '../server/request.js'
-import { extentText } from './removal.js'
-import { type Trim, fixedPosition, previewTrim } from './trim-preview.js'
+import { fixedPosition } from './fixed-position.js'
+import { type RemovalPreview, extentText, letterText, previewRemoval } from './removal-preview.js'
+
+interface Trim extends RemovalPreview {
+  /** Set if the request must name this time, because a trim by id leaves the open dead letters. */
+  readonly time: string | undefined
+}
 
 interface Trimmed {
   readonly count: number
@@ -42,7 +47,7 @@ export function TrimDialog({ topic }: { topic: string }): JSX.Element {
   const preview = usePreview(position, (end, options) => previewTrim(topic, end, options))
   const { result, problem } = preview
   const uncounted = useAnswer(problem === undefined ? undefined : position, { load: fixedPosition })
-  const before = result?.lettersBefore ?? (result?.count ? endOf(result) : uncounted.result)
+  const before = result ? endOf(result) : uncounted.result
   const trim = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'trim'])
     const body = { before }
@@ -78,6 +83,8 @@ function parseEnd(text: string, now: bigint, lastSequence = Infinity): ParsedTex
   const position = typedPosition(text, zone.value)
   const parsed = trimPositionOfText(position, now)
   if ('expected' in parsed) return parsed
+  if (typeof parsed.value === 'number' && /^[\d,]+$/.test(text.trim()))
+    return { expected: `-${text.trim()}d for an age in days, or #${text.trim()} for a sequence` }
   if (isTimePosition(position) && isFutureTrim({ before: dateOf(parsed.value as bigint) }, now))
     return { expected: 'a time that is not in the future, an age such as -30d, or end' }
   return typeof parsed.value === 'number' && parsed.value > lastSequence + 1
@@ -85,29 +92,38 @@ function parseEnd(text: string, now: bigint, lastSequence = Infinity): ParsedTex
     : { value: position }
 }
 
+async function previewTrim(
+  topic: string,
+  position: string,
+  options: RequestOptions,
+): Promise<Trim | null> {
+  const time = isTimePosition(position) ? await fixedPosition(position, options) : undefined
+  const preview = await previewRemoval(topic, { before: time ?? position }, options)
+  return preview && { ...preview, time: preview.deadLetterCount > 0 ? time : undefined }
+}
+
 /** With an id, the trim removes no more than the preview has shown, also if events arrive or a hold ends meanwhile. */
-function endOf({ kept, description }: Trim): string {
-  return idText(kept?.id ?? BigInt(description.last.id) + 1n)
+function endOf({ count, deadLetterCount, time, beforeId }: Trim): string | undefined {
+  return count + deadLetterCount === 0 ? undefined : (time ?? idText(beforeId))
 }
 
 function effectText(trim: Trim | null): string {
   if (trim === null) return 'The topic has no events.'
-  const { count, hold, keepsOlder, lettersBefore: letters } = trim
+  const { count, heldBy, delayedCount, leavesOlder, deadLetterCount, time } = trim
   const sentences = [
     `This removes ${extentText(trim)}.`,
-    keepsOlder && 'Older events that have arrived after a younger one stay.',
-    hold && `${hold.consumer} holds ${plural(hold.count, 'more event')}. ${holdAdvice}`,
-    hold && letters && 'If that hold ends before you confirm, they go too.',
-    letters &&
-      'Their dead letters go too. Those that nobody has retried or discarded go only after their hold, and count as lost.',
-    (count > 0 || letters) && 'Removed events cannot come back.',
+    leavesOlder && 'Older events that have arrived after a younger one stay.',
+    heldBy && `${heldBy} holds ${plural(delayedCount, 'more event')}. ${holdAdvice}`,
+    heldBy && time && 'If that hold ends before you confirm, they go too.',
+    letterText(trim),
+    count + deadLetterCount > 0 && 'Removed events cannot come back.',
   ]
   return sentences.filter(Boolean).join(' ')
 }
 
 function outcomeOf({ count, heldBy }: Trimmed, preview: Trim | undefined): Outcome {
   const removed = `Removed ${plural(count, 'event')}.`
-  const holder = heldBy ?? preview?.hold?.consumer
+  const holder = heldBy ?? preview?.heldBy
   if (holder !== undefined) return shortfall(`${removed} ${holder} holds the rest. ${holdAdvice}`)
   if (count >= (preview?.count ?? 1)) return done(removed)
   const reason = preview ? 'The others were gone already.' : 'None is before this position.'

@@ -28,11 +28,6 @@ export function startAt({ id, time }: Place, isForwards: boolean): string {
   return `${isForwards ? 'after' : 'before'}:${text}`
 }
 
-/** The `from` with which a period has the events after an id, in the order of the log. */
-export function inLogOrderAfter(id: string): string {
-  return `after:${textOfPeriodEvent({ id: BigInt(id) }, true)}`
-}
-
 /** When the log has received an event that is out of order; undefined for all others. */
 export function receiptOf({ id, time }: Place): string | undefined {
   const received = timeOfId(id)

@@ -115,9 +115,11 @@ language sql stable as $$
 $$;
 
 -- The id through which a request of `trim` may remove the dead letters of { lettersOf }. It stops
--- once `count_max` may go, and changes nothing. { letterBytes } is the limit of bytes.
-create function goethe.last_expired_letter(t goethe.topics, request jsonb, count_max int)
-returns bigint language plpgsql stable as $$
+-- once `count_max` may go, and changes nothing. { letterBytes } is the limit of bytes. In a
+-- preview, the originals up to `planned_id` count as gone.
+create function goethe.last_expired_letter(
+  t goethe.topics, request jsonb, count_max int, planned_id bigint default null
+) returns bigint language plpgsql stable as $$
 declare
   source goethe.topics := (select s from goethe.topics s where s.topic = request->>'lettersOf');
   is_followed boolean := goethe.follows_source(
@@ -144,7 +146,8 @@ begin
   loop
     is_letter := e.origin_topics[1] is not distinct from request->>'lettersOf';
     is_deleted := source.topic is null or e.origin_ids[1] < source.first_id;
-    exit when is_letter and not is_deleted and e.origin_ids[1] > source.trimmed_id;
+    exit when is_letter and not is_deleted
+      and e.origin_ids[1] > greatest(source.trimmed_id, planned_id);
     bytes_left := bytes_left - greatest(octet_length(e.payload), 1);
     is_beyond_bytes := coalesce(bytes_left >= (request->>'letterBytes')::bigint, false);
     is_default := is_letter and goethe.is_default_letter(e.metadata);

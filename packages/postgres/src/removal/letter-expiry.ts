@@ -1,11 +1,11 @@
 /** Removes default dead letters after a run of retention, and after the deletion of their topic; see letter-expiry.sql. */
-import { boundedHoldMs, higher, letterTopicOf } from '@goethe/core/engine'
+import { boundedHoldMs, letterTopicOf } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { textOfId } from '../database/ids.js'
 import type { AnswerOf } from '../operations/index.js'
 import type { RetentionRun } from './retention-clock.js'
 import type { SharedTrims } from './shared-trims.js'
-import { trimTopic } from './trim.js'
+import { letterBoundsOf, trimTopic } from './trim.js'
 
 /** One statement looks at so many topics. */
 const limit = 500
@@ -22,14 +22,7 @@ export async function expireDueLetters(
     const page: AnswerOf<'due_letters'> = await database.ask('due_letters', { after, ...request })
     for (const { topic, source, limits } of page.topics) {
       if (lifecycle.stopsRetention || topic !== letterTopicOf(source)) continue
-      const ages = limits?.ageMs === undefined ? undefined : time.boundsOfAge(limits.ageMs)
-      await trimTopic(context, trims, topic, {
-        lettersOf: source,
-        throughId: higher(ages?.throughId ?? 0n, 0n),
-        late: ages?.late,
-        letterBytes: limits?.bytes,
-        holdBoundId,
-      })
+      await trimTopic(context, trims, topic, letterBoundsOf(source, limits, time))
     }
     after = page.after
   }

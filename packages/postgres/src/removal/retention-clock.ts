@@ -60,6 +60,14 @@ export class RetentionClock {
     return now < ownNow ? now : ownNow
   }
 
+  /** The time of a run that would begin now. */
+  async time(): Promise<RetentionTime> {
+    const reading = await this.#context.database.ask('read_retention_clock')
+    const time = this.#timeOf(reading)
+    time.arrived(this.#arrivedId(reading))
+    return time
+  }
+
   /** Resolves to undefined if no run is due. */
   async claimRun(cause: RunCause): Promise<RetentionRun | undefined> {
     const isForced = cause === 'enforce'

@@ -6,11 +6,8 @@ import { create } from '@bufbuild/protobuf'
 import {
   ArgumentError,
   type HistogramOptions,
-  type Position,
   type ReadTopics,
   type SeekOptions,
-  type TrimOptions,
-  systemClock,
 } from '@goethe/core'
 import {
   type CheckedSeek,
@@ -25,17 +22,13 @@ import {
   checkSeek,
   checkSelector,
   checkTopics,
-  checkTrim,
   exactHistogram,
-  exactTrim,
   hasConditions,
   idOfTime,
   isTimePosition,
   listPageDefault,
   nameBytes,
-  sentTrimPosition,
   textOfTime,
-  timeOfTrim,
   warnOfRedaction,
   withJson,
 } from '@goethe/core/internal'
@@ -75,6 +68,8 @@ import { conditionalDeletion } from './conditional-deletion.js'
 import { consumerOperations } from './consumer-operations.js'
 import { projectionOperations } from './projection-operations.js'
 import { checkClientKnows, earlyMsOf, timeOfFields } from '../fields/time-fields.js'
+import { previewOperation } from './preview-operation.js'
+import { trimOptionsFromMessage, trimPositionToMessage } from './trim-position.js'
 
 /** `byTime` is true if the position is a time, and no id. */
 export function seekRequest(
@@ -270,25 +265,17 @@ const table = {
   ...projectionOperations,
   ...consumerOperations,
 
+  previewRemoval: previewOperation,
+
   trim: operation('trim', methods.trimTopic, {
     kind: 'write',
-    request(topic, options) {
-      const exact = exactTrim(options, systemClock())
-      const time = timeOfTrim(checkTrim(topic, exact))
-      return create(messages.TrimTopicRequestSchema, {
+    request: (topic, options) =>
+      create(messages.TrimTopicRequestSchema, {
         topic,
-        before:
-          time === undefined
-            ? positionToMessage(exact.before as Position)
-            : timeToMessage(textOfTime(time, true)),
-      })
-    },
-    async serve(log, { topic, before }) {
-      const at = notEmpty(positionInputFromMessage(before), "The field 'before'")
-      return trimToMessage(
-        await log.trim(topic, { before: sentTrimPosition(at) as TrimOptions['before'] }),
-      )
-    },
+        before: trimPositionToMessage(topic, options),
+      }),
+    serve: async (log, { topic, before }) =>
+      trimToMessage(await log.trim(topic, trimOptionsFromMessage(before))),
     result: trimFromMessage,
   }),
 

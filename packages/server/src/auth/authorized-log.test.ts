@@ -212,6 +212,15 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
     { call: (log) => log.histogram({ prefix: a }), needs: [['read', `${a}**`]] },
     { call: (log) => log.histogram('*'), needs: [['read', '**']] },
   ],
+  previewRemoval: (a) => [
+    {
+      call: (log) => log.previewRemoval(a, { before: 1n }),
+      needs: [
+        ['read', a],
+        ['consume', a],
+      ],
+    },
+  ],
   trim: (a) => [
     { call: (log) => log.trim(a, { before: 1n }), needs: [['admin', a]] },
     {

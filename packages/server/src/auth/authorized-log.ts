@@ -14,7 +14,6 @@ import {
   type EventOf,
   type EventShape,
   type ExportOptions,
-  GoetheError,
   type HistogramBucket,
   type HistogramOptions,
   type HistoryOptions,
@@ -35,6 +34,8 @@ import {
   type Receipt,
   type RedactOptions,
   type RedactResult,
+  type Removal,
+  type RemovalPreview,
   type ReplayResult,
   type ReportOptions,
   type Retention,
@@ -53,6 +54,7 @@ import {
   type VerifyOptions,
   type VerifyStep,
   type WaitingEvent,
+  GoetheError,
 } from '@goethe/core'
 import {
   type CheckedTopics,
@@ -265,6 +267,13 @@ class AuthorizedLog implements ServedLog {
     // The name of a cursor over several topics tells of all of them.
     const among = patterns.map((one) => ('topic' in one ? one.topic : one))
     return this.#log.cursors({ topic, ...options, among })
+  }
+
+  /** A preview tells of events, and of the consumer that holds them. */
+  async previewRemoval(topic: string, removal: Removal): Promise<RemovalPreview> {
+    this.#check('read', topic)
+    this.#checkWork({ type: 'topic', topic })
+    return this.#log.previewRemoval(topic, removal)
   }
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {

@@ -53,6 +53,7 @@ import type {
 } from './upkeep-api.js'
 import type { WaitingEvent } from './waiting-event.js'
 import type { ProjectionDescription, ProjectionReport, ReportOptions } from './projection-api.js'
+import type { Removal, RemovalPreview } from './preview-api.js'
 
 /**
  * The contract of an event log, embedded in this process or behind a server. Ids are `bigint` (UNIX
@@ -335,6 +336,18 @@ export interface EventLogApi extends RetryApi {
    * @see `goethe/docs/2-build/events.md#delete-old-events-trims-and-retention`
    */
   trim(topic: string, options: TrimOptions): Promise<TrimResult>
+  /**
+   * Tells what a trim or a retention would remove now, and changes nothing.
+   *
+   * @example
+   * const { count, latestTime } = await log.previewRemoval('page-views', { before: '-30d' })
+   * console.log(count, 'events would go, up to', latestTime)
+   *
+   * @throws The errors of `trim` for a wrong position or a missing topic.
+   * @throws GOETHE_INVALID_ARGUMENT for a server of release 0.14, and GOETHE_FORMAT for its schema in PostgreSQL.
+   * @see {@link EventLogApi.trim}, {@link EventLogApi.setRetention}
+   */
+  previewRemoval(topic: string, removal: Removal): Promise<RemovalPreview>
   /**
    * Replaces the payload, the tags and the metadata of events with a marker that says when and why: the event then
    * has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences, times and types stay. The dead

@@ -2,7 +2,6 @@
  * Which events exceed the age of a retention. The age counts from the time of an event. But each event stays for a day
  * after its arrival, or for the age if that is shorter, so that a backfill does not vanish before anybody has seen it.
  */
-import { arrivalKeptMs } from '../limits.js'
 
 /** An event is too old if it is within `throughId` or within `late`. */
 export interface AgeBounds {
@@ -34,9 +33,4 @@ export function isTooOld(
   const aheadNs = BigInt(aheadMs) * 1_000_000n
   if (id <= throughId + aheadNs && time <= throughId + aheadNs) return true
   return late !== undefined && id <= late.lastId + aheadNs && time <= late.time + aheadNs
-}
-
-/** For a preview, which knows only the time: no event with a higher id goes for its age yet. */
-export function lastArrivalToAge(now: bigint, ageMs: number): bigint {
-  return now - BigInt(Math.min(ageMs, arrivalKeptMs)) * 1_000_000n
 }

@@ -3,8 +3,10 @@ import type {
   Consistency,
   HistogramOptions,
   RedactOptions,
+  Removal,
   Retention,
   TopicSelector,
+  TrimOptions,
 } from '@goethe/core'
 import {
   type SentTrimResult,
@@ -41,6 +43,8 @@ import {
   bucketsSchema,
   deleteBody,
   histogramQuery,
+  previewQuery,
+  previewSchema,
   redactBody,
   retentionBody,
   retentionSchema,
@@ -65,10 +69,12 @@ interface HistogramQuery {
 
 /** Durations and sizes may be texts with units. */
 interface RetentionBody {
-  ageMs?: number | string
-  bytes?: number | string
-  count?: number
+  ageMs?: number | string | undefined
+  bytes?: number | string | undefined
+  count?: number | undefined
 }
+
+type PreviewQuery = { before?: string; ageMs?: string; bytes?: string; count?: number }
 
 const tags = ['topics']
 
@@ -245,22 +251,38 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const [log, text, ownNow] = [
-        logOf(request),
-        sentTrimPosition(request.body.before),
-        context.clock.now(),
-      ]
-      const now = isAgeText(text) ? await removalNow(log, ownNow) : ownNow
-      const first = parseTrimPosition('before', text, now)
-      const isTime = typeof first === 'bigint' && isTimePosition(text)
-      const options = { before: isTime ? textOfTime(first, true) : first }
-      const { lacksOldestLeft, ...result }: SentTrimResult = await log.trim(
+      const options = await trimOptionsOf(request, request.body.before, context)
+      const isTime = isTimePosition(options.before)
+      const { lacksOldestLeft, ...result }: SentTrimResult = await logOf(request).trim(
         request.params.topic,
         options,
       )
       // By a missing field, a client sees that release 0.14 has trimmed.
       const none = isTime && !lacksOldestLeft ? null : undefined
       return sendJson(reply, toJson({ ...result, oldestLeft: result.oldestLeft ?? none }))
+    },
+  )
+  app.get<{ Params: TopicParams; Querystring: PreviewQuery }>(
+    '/topics/:topic/removal-preview',
+    {
+      schema: {
+        operationId: 'previewRemoval',
+        summary: 'Tell what a trim or a retention would remove',
+        tags,
+        params: topicParams,
+        querystring: previewQuery,
+        response: answers(previewSchema),
+      },
+    },
+    async (request, reply) => {
+      const { before, ageMs, bytes, count } = request.query
+      const limits = { ageMs: numberOrText(ageMs), bytes: numberOrText(bytes), count }
+      const removal = {
+        ...(before !== undefined && (await trimOptionsOf(request, before, context))),
+        ...((ageMs ?? bytes ?? count) !== undefined && { retention: retentionOf(limits) }),
+      }
+      const preview = await logOf(request).previewRemoval(request.params.topic, removal as Removal)
+      return sendJson(reply.header('cache-control', 'no-store'), toJson(preview))
     },
   )
   app.post<{ Body: RedactOptions & { topics: TopicSelector } }>(
@@ -395,6 +417,22 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       return sendJson(reply, toJson({ deleted: request.params.topic }))
     },
   )
+}
+
+async function trimOptionsOf(
+  request: FastifyRequest,
+  before: string,
+  { clock }: ServerContext,
+): Promise<TrimOptions> {
+  const text = sentTrimPosition(before)
+  const now = isAgeText(text) ? await removalNow(logOf(request), clock.now()) : clock.now()
+  const first = parseTrimPosition('before', text, now)
+  const isTime = typeof first === 'bigint' && isTimePosition(text)
+  return { before: isTime ? textOfTime(first, true) : first }
+}
+
+function numberOrText(text: string | undefined): number | string | undefined {
+  return text !== undefined && /^\d+$/.test(text) ? Number(text) : text
 }
 
 function retentionOf({ ageMs, bytes, ...rest }: RetentionBody): Retention {

@@ -61,6 +61,32 @@ export const retentionBody = object({
 
 export const trimBody = object({ before: position, ...byTimeProperty }, ['before'])
 
+export const previewQuery = object({
+  before: { ...position, description: 'The position of a trim, in place of a retention' },
+  ageMs: { type: 'string', description: "Milliseconds, or a duration such as '30d'" },
+  bytes: { type: 'string', description: "Bytes, or a size such as '10GB'" },
+  count: retentionCount,
+})
+
+export const previewSchema = object({
+  count: { type: 'integer', description: 'The number of events that go now' },
+  keptCount: { type: 'integer' },
+  throughSequence: { type: 'integer' },
+  beforeId: { ...idSchema, description: 'A trim before this id removes no other events' },
+  earliestTime: { type: 'string', format: 'date-time' },
+  latestTime: { type: 'string', format: 'date-time' },
+  delayedCount: {
+    type: 'integer',
+    description: 'The number of further events that stay only for a hold, or for up to a day',
+  },
+  heldBy: { type: 'string' },
+  leavesOlder: {
+    type: 'boolean',
+    description: 'Events that are too old stay behind a younger one',
+  },
+  deadLetterCount: { type: 'integer' },
+})
+
 export const deleteBody = object({
   lastId: {
     ...idSchema,

@@ -21,6 +21,7 @@ import { isGoetheError } from '../../../contract/errors.js'
 import { carriedMs } from '../../../contract/format/time-tags.js'
 import { isTooOld } from '../../../contract/removal/age-bounds.js'
 import type { RetentionTime } from '../../../contract/removal/retention-time.js'
+import { higher } from '../../../contract/time/places.js'
 import { ownerOf } from '../../consumer/dead-letters/letter-owners.js'
 import { SameNameCursors } from '../../cursor/same-name-cursors.js'
 import type { Effect } from '../../history/span-writer.js'
@@ -33,13 +34,18 @@ import { trimTopic } from './trim.js'
 
 const nanosecondsPerMs = 1_000_000n
 
-export interface LetterExpiry {
+export interface LetterBounds {
   /** Set for a trim by time. */
   readonly before?: bigint | undefined
   /** Set for a run of retention. */
   readonly time?: RetentionTime
   /** Bounded holds keep only the letters of events after this id. */
   readonly holdBoundId: bigint
+  /** For a preview: the originals up to this id count as gone, and their topic as one with this retention. */
+  readonly planned?: { readonly throughId: bigint; readonly retention?: Retention }
+}
+
+export interface LetterExpiry extends LetterBounds {
   readonly effect: Effect | undefined
   onTrim(topic: string, result: TrimResult): void
   /** Called for a topic whose first letter stays although its original is gone, so that it needs another visit. */
@@ -85,7 +91,7 @@ export async function letterHolderOf(
 export async function findExpiredLetters(
   context: TrimContext,
   topic: string,
-  { before, time, holdBoundId }: Pick<LetterExpiry, 'before' | 'time' | 'holdBoundId'>,
+  { before, time, holdBoundId, planned }: LetterBounds,
 ): Promise<{ throughId: bigint; isWaiting: boolean }> {
   const { bytes, trimmed, record } = await context.states.load(topic)
   const cursors = new SameNameCursors(context)
@@ -103,7 +109,7 @@ export async function findExpiredLetters(
       const found = originOf(event)
       const origin = found && letterTopicOf(found.topic) === topic ? found : undefined
       // The name of the topic may have a hash for the end of its source's.
-      source ??= await describeSource(context, origin?.topic ?? sourceOf(topic), topic)
+      source ??= await describeSource(context, origin?.topic ?? sourceOf(topic), topic, planned)
       if (record?.retention && !source.isFollowed) break
       const id = BigInt(origin?.id ?? 0)
       const isDeleted = source.createdId === undefined || id < source.createdId
@@ -141,14 +147,16 @@ async function describeSource(
   context: TrimContext,
   name: string,
   letters: string,
+  planned: LetterBounds['planned'],
 ): Promise<Source> {
   const { record, trimmed } = await context.states.load(name)
   const isFollowed = followsSource(
     await retentionOf(context, letters),
     await retentionOf(context, name),
   )
-  const limits = await limitsOf(context, name)
-  return { createdId: record?.createdId, trimmedId: trimmed.id, limits, isFollowed }
+  const limits = planned?.retention ?? (await limitsOf(context, name))
+  const trimmedId = higher(trimmed.id, planned?.throughId ?? 0n)
+  return { createdId: record?.createdId, trimmedId, limits, isFollowed }
 }
 
 /** The retention of a topic, or else that of the topic of which it is a part. */

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/administration.proto.
  */
 export const file_goethe_v1_administration: GenFile = /*@__PURE__*/
-  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiZwoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSEwoLZWFybHlfdGltZXMYAyABKAgi6wIKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24SHwoSdHJpbW1lZF90aHJvdWdoX21zGAogASgSSACIAQESHQoQZWFybGllc3RfdGltZV9tcxgIIAEoEkgBiAEBEhsKDmxhdGVzdF90aW1lX21zGAkgASgSSAKIAQFCFQoTX3RyaW1tZWRfdGhyb3VnaF9tc0ITChFfZWFybGllc3RfdGltZV9tc0IRCg9fbGF0ZXN0X3RpbWVfbXMiaAoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBBIRCgR0aW1lGAMgASgGSACIAQESFAoHdGltZV9tcxgEIAEoEkgBiAEBQgcKBV90aW1lQgoKCF90aW1lX21zImcKCVJldGVudGlvbhITCgZhZ2VfbXMYASABKARIAIgBARISCgVieXRlcxgCIAEoBEgBiAEBEhIKBWNvdW50GAMgASgESAKIAQFCCQoHX2FnZV9tc0IICgZfYnl0ZXNCCAoGX2NvdW50IqcCChBIaXN0b2dyYW1SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIRCgRmcm9tGAIgASgGSACIAQESDwoCdG8YAyABKAZIAYgBARIQCghpbnRlcnZhbBgEIAEoCRISCgVzaW5jZRgFIAEoBkgCiAEBEhIKBXVudGlsGAYgASgGSAOIAQESFQoIc2luY2VfbXMYCCABKBJIBIgBARIVCgh1bnRpbF9tcxgJIAEoEkgFiAEBEhYKCXRpbWVfem9uZRgHIAEoCUgGiAEBQgcKBV9mcm9tQgUKA190b0IICgZfc2luY2VCCAoGX3VudGlsQgsKCV9zaW5jZV9tc0ILCglfdW50aWxfbXNCDAoKX3RpbWVfem9uZSJoChFIaXN0b2dyYW1SZXNwb25zZRIrCgdidWNrZXRzGAEgAygLMhouZ29ldGhlLnYxLkhpc3RvZ3JhbUJ1Y2tldBIVCg1rbm93c19wZXJpb2RzGAIgASgIEg8KB2J5X3RpbWUYAyABKAgiQQoPSGlzdG9ncmFtQnVja2V0EhAKCHN0YXJ0X21zGAEgASgDEg0KBWNvdW50GAIgASgEEg0KBWJ5dGVzGAMgASgEIk0KE1NldFJldGVudGlvblJlcXVlc3QSDQoFdG9waWMYASABKAkSJwoJcmV0ZW50aW9uGAIgASgLMhQuZ29ldGhlLnYxLlJldGVudGlvbiIWChRTZXRSZXRlbnRpb25SZXNwb25zZSJGChBUcmltVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiMKBmJlZm9yZRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbiKYAQoRVHJpbVRvcGljUmVzcG9uc2USDQoFY291bnQYASABKAQSGAoQdGhyb3VnaF9zZXF1ZW5jZRgCIAEoBBIPCgdoZWxkX2J5GAMgASgJEhsKDm9sZGVzdF9sZWZ0X21zGAQgASgSSACIAQESGQoRa25vd3Nfb2xkZXN0X2xlZnQYBSABKAhCEQoPX29sZGVzdF9sZWZ0X21zIsUBChNSZWRhY3RFdmVudHNSZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SDgoGcmVhc29uGAMgASgJEisKCHNldHRpbmdzGAQgASgLMhkuZ29ldGhlLnYxLlJlZGFjdFNldHRpbmdzEicKBnBlcmlvZBgFIAEoCzIXLmdvZXRoZS52MS5SZWRhY3RQZXJpb2QigwEKDFJlZGFjdFBlcmlvZBIrCghzZXR0aW5ncxgBIAEoCzIZLmdvZXRoZS52MS5SZWRhY3RTZXR0aW5ncxIVCghzaW5jZV9tcxgCIAEoEkgAiAEBEhUKCHVudGlsX21zGAMgASgSSAGIAQFCCwoJX3NpbmNlX21zQgsKCV91bnRpbF9tcyJfCg5SZWRhY3RTZXR0aW5ncxIOCgZyZWFzb24YASABKAkSEQoJa2VlcF90YWdzGAIgAygJEg8KB2RyeV9ydW4YAyABKAgSGQoRcmVmdXNlX290aGVyX3RhZ3MYBCABKAgiNwoUUmVkYWN0RXZlbnRzUmVzcG9uc2USDQoFY291bnQYASABKAQSEAoId2FybmluZ3MYAiADKAkiJgoVV2FpdEZvckVyYXN1cmVSZXF1ZXN0Eg0KBXVwX3RvGAEgASgGIjcKFldhaXRGb3JFcmFzdXJlUmVzcG9uc2USDgoGZXJhc2VkGAEgASgIEg0KBXVwX3RvGAIgASgGIiMKEkRlbGV0ZVRvcGljUmVxdWVzdBINCgV0b3BpYxgBIAEoCSIVChNEZWxldGVUb3BpY1Jlc3BvbnNlIloKFERlbGV0ZVRvcGljSWZSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhQKB2xhc3RfaWQYAiABKAZIAIgBARIRCglpZl91bnVzZWQYAyABKAhCCgoIX2xhc3RfaWQiFwoVRGVsZXRlVG9waWNJZlJlc3BvbnNlIg8KDVZlcmlmeVJlcXVlc3QidAoOVmVyaWZ5UmVzcG9uc2USLQoIcHJvZ3Jlc3MYASABKAsyGS5nb2V0aGUudjEuVmVyaWZ5UHJvZ3Jlc3NIABIrCgdwcm9ibGVtGAIgASgLMhguZ29ldGhlLnYxLlZlcmlmeVByb2JsZW1IAEIGCgRzdGVwIjAKDlZlcmlmeVByb2dyZXNzEg0KBXBoYXNlGAEgASgJEg8KB2NoZWNrZWQYAiABKAQieQoNVmVyaWZ5UHJvYmxlbRIQCghrZXlzcGFjZRgBIAEoCRISCgV0b3BpYxgCIAEoCUgAiAEBEgsKA2tleRgDIAEoCRIPCgdtZXNzYWdlGAQgASgJEhEKBGZpbGUYBSABKAlIAYgBAUIICgZfdG9waWNCBwoFX2ZpbGUiDwoNU3RhdHVzUmVxdWVzdCKGAwoOU3RhdHVzUmVzcG9uc2USDgoGbG9nX2lkGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSDwoHbGFzdF9pZBgDIAEoBhIpCgpkdXJhYmlsaXR5GAQgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSGQoRaW5kZXhfaW50ZXJ2YWxfbXMYBSABKAQSEAoId3JpdGFibGUYBiABKAgSDgoGcmVhc29uGAcgASgJEgsKA25vdxgIIAEoBhIXCg9ldmVudF9ieXRlc19tYXgYCSABKAQSGQoRbWVzc2FnZV9ieXRlc19tYXgYCiABKAQSGAoQcGVuZGluZ19lcmFzdXJlcxgLIAEoBBInCgZidWNrZXQYDCABKAsyFy5nb2V0aGUudjEuQnVja2V0U3RhdHVzEisKCHBvc3RncmVzGA0gASgLMhkuZ29ldGhlLnYxLlBvc3RncmVzU3RhdHVzEhMKC2tlZXBzX3RpbWVzGA4gASgIEhQKDHBsYWNlc190aW1lcxgPIAEoCCL4AQoOUG9zdGdyZXNTdGF0dXMSFAoMaXNfcmVhY2hhYmxlGAEgASgIEg8KB2FkZHJlc3MYAiABKAkSDgoGc2NoZW1hGAMgASgJEhYKDnNlcnZlcl92ZXJzaW9uGAQgASgJEhYKDnNjaGVtYV92ZXJzaW9uGAUgASgNEhUKDXJvdW5kX3RyaXBfbXMYBiABKAESGgoSc3luY2hyb25vdXNfY29tbWl0GAcgASgJEiAKGGhhc19zeW5jaHJvbm91c19zdGFuZGJ5cxgIIAEoCBIUCgxsb2NrX3dhaXRlcnMYCSABKA0SFAoMbG9ja193YWl0X21zGAogASgBItcBCgxCdWNrZXRTdGF0dXMSCwoDdXJsGAEgASgJEgwKBHJvbGUYAiABKAkSFAoMYWNrbm93bGVkZ2VzGAMgASgIEhEKCWJlaGluZF9tcxgEIAEoBBIUCgxiZWhpbmRfYnl0ZXMYBSABKAQSHAoPcmVzdG9yYWJsZV9mcm9tGAYgASgGSACIAQESEgoKZXJyb3JfY29kZRgHIAEoCRIVCg1lcnJvcl9tZXNzYWdlGAggASgJEhAKCHdhcm5pbmdzGAkgAygJQhIKEF9yZXN0b3JhYmxlX2Zyb20iFAoSUHVyZ2VCdWNrZXRSZXF1ZXN0IhUKE1B1cmdlQnVja2V0UmVzcG9uc2VCFFoSZ29ldGhlL3YxO2dvZXRoZXYxYgZwcm90bzM", [file_goethe_v1_append, file_goethe_v1_read]);
+  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiZwoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSEwoLZWFybHlfdGltZXMYAyABKAgi6wIKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24SHwoSdHJpbW1lZF90aHJvdWdoX21zGAogASgSSACIAQESHQoQZWFybGllc3RfdGltZV9tcxgIIAEoEkgBiAEBEhsKDmxhdGVzdF90aW1lX21zGAkgASgSSAKIAQFCFQoTX3RyaW1tZWRfdGhyb3VnaF9tc0ITChFfZWFybGllc3RfdGltZV9tc0IRCg9fbGF0ZXN0X3RpbWVfbXMiaAoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBBIRCgR0aW1lGAMgASgGSACIAQESFAoHdGltZV9tcxgEIAEoEkgBiAEBQgcKBV90aW1lQgoKCF90aW1lX21zImcKCVJldGVudGlvbhITCgZhZ2VfbXMYASABKARIAIgBARISCgVieXRlcxgCIAEoBEgBiAEBEhIKBWNvdW50GAMgASgESAKIAQFCCQoHX2FnZV9tc0IICgZfYnl0ZXNCCAoGX2NvdW50IqcCChBIaXN0b2dyYW1SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIRCgRmcm9tGAIgASgGSACIAQESDwoCdG8YAyABKAZIAYgBARIQCghpbnRlcnZhbBgEIAEoCRISCgVzaW5jZRgFIAEoBkgCiAEBEhIKBXVudGlsGAYgASgGSAOIAQESFQoIc2luY2VfbXMYCCABKBJIBIgBARIVCgh1bnRpbF9tcxgJIAEoEkgFiAEBEhYKCXRpbWVfem9uZRgHIAEoCUgGiAEBQgcKBV9mcm9tQgUKA190b0IICgZfc2luY2VCCAoGX3VudGlsQgsKCV9zaW5jZV9tc0ILCglfdW50aWxfbXNCDAoKX3RpbWVfem9uZSJoChFIaXN0b2dyYW1SZXNwb25zZRIrCgdidWNrZXRzGAEgAygLMhouZ29ldGhlLnYxLkhpc3RvZ3JhbUJ1Y2tldBIVCg1rbm93c19wZXJpb2RzGAIgASgIEg8KB2J5X3RpbWUYAyABKAgiQQoPSGlzdG9ncmFtQnVja2V0EhAKCHN0YXJ0X21zGAEgASgDEg0KBWNvdW50GAIgASgEEg0KBWJ5dGVzGAMgASgEIk0KE1NldFJldGVudGlvblJlcXVlc3QSDQoFdG9waWMYASABKAkSJwoJcmV0ZW50aW9uGAIgASgLMhQuZ29ldGhlLnYxLlJldGVudGlvbiIWChRTZXRSZXRlbnRpb25SZXNwb25zZSJGChBUcmltVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiMKBmJlZm9yZRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbiKYAQoRVHJpbVRvcGljUmVzcG9uc2USDQoFY291bnQYASABKAQSGAoQdGhyb3VnaF9zZXF1ZW5jZRgCIAEoBBIPCgdoZWxkX2J5GAMgASgJEhsKDm9sZGVzdF9sZWZ0X21zGAQgASgSSACIAQESGQoRa25vd3Nfb2xkZXN0X2xlZnQYBSABKAhCEQoPX29sZGVzdF9sZWZ0X21zIoMBChVQcmV2aWV3UmVtb3ZhbFJlcXVlc3QSDQoFdG9waWMYASABKAkSJQoGYmVmb3JlGAIgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uSAASKQoJcmV0ZW50aW9uGAMgASgLMhQuZ29ldGhlLnYxLlJldGVudGlvbkgAQgkKB3JlbW92YWwikQIKFlByZXZpZXdSZW1vdmFsUmVzcG9uc2USDQoFY291bnQYASABKAQSEgoKa2VwdF9jb3VudBgCIAEoBBIYChB0aHJvdWdoX3NlcXVlbmNlGAMgASgEEhEKCWJlZm9yZV9pZBgEIAEoBhIYCgtlYXJsaWVzdF9tcxgFIAEoEkgAiAEBEhYKCWxhdGVzdF9tcxgGIAEoEkgBiAEBEhUKDWRlbGF5ZWRfY291bnQYByABKAQSDwoHaGVsZF9ieRgIIAEoCRIUCgxsZWF2ZXNfb2xkZXIYCSABKAgSGQoRZGVhZF9sZXR0ZXJfY291bnQYCiABKARCDgoMX2VhcmxpZXN0X21zQgwKCl9sYXRlc3RfbXMixQEKE1JlZGFjdEV2ZW50c1JlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiMKBW1hdGNoGAIgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIOCgZyZWFzb24YAyABKAkSKwoIc2V0dGluZ3MYBCABKAsyGS5nb2V0aGUudjEuUmVkYWN0U2V0dGluZ3MSJwoGcGVyaW9kGAUgASgLMhcuZ29ldGhlLnYxLlJlZGFjdFBlcmlvZCKDAQoMUmVkYWN0UGVyaW9kEisKCHNldHRpbmdzGAEgASgLMhkuZ29ldGhlLnYxLlJlZGFjdFNldHRpbmdzEhUKCHNpbmNlX21zGAIgASgSSACIAQESFQoIdW50aWxfbXMYAyABKBJIAYgBAUILCglfc2luY2VfbXNCCwoJX3VudGlsX21zIl8KDlJlZGFjdFNldHRpbmdzEg4KBnJlYXNvbhgBIAEoCRIRCglrZWVwX3RhZ3MYAiADKAkSDwoHZHJ5X3J1bhgDIAEoCBIZChFyZWZ1c2Vfb3RoZXJfdGFncxgEIAEoCCI3ChRSZWRhY3RFdmVudHNSZXNwb25zZRINCgVjb3VudBgBIAEoBBIQCgh3YXJuaW5ncxgCIAMoCSImChVXYWl0Rm9yRXJhc3VyZVJlcXVlc3QSDQoFdXBfdG8YASABKAYiNwoWV2FpdEZvckVyYXN1cmVSZXNwb25zZRIOCgZlcmFzZWQYASABKAgSDQoFdXBfdG8YAiABKAYiIwoSRGVsZXRlVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJIhUKE0RlbGV0ZVRvcGljUmVzcG9uc2UiWgoURGVsZXRlVG9waWNJZlJlcXVlc3QSDQoFdG9waWMYASABKAkSFAoHbGFzdF9pZBgCIAEoBkgAiAEBEhEKCWlmX3VudXNlZBgDIAEoCEIKCghfbGFzdF9pZCIXChVEZWxldGVUb3BpY0lmUmVzcG9uc2UiDwoNVmVyaWZ5UmVxdWVzdCJ0Cg5WZXJpZnlSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIZLmdvZXRoZS52MS5WZXJpZnlQcm9ncmVzc0gAEisKB3Byb2JsZW0YAiABKAsyGC5nb2V0aGUudjEuVmVyaWZ5UHJvYmxlbUgAQgYKBHN0ZXAiMAoOVmVyaWZ5UHJvZ3Jlc3MSDQoFcGhhc2UYASABKAkSDwoHY2hlY2tlZBgCIAEoBCJ5Cg1WZXJpZnlQcm9ibGVtEhAKCGtleXNwYWNlGAEgASgJEhIKBXRvcGljGAIgASgJSACIAQESCwoDa2V5GAMgASgJEg8KB21lc3NhZ2UYBCABKAkSEQoEZmlsZRgFIAEoCUgBiAEBQggKBl90b3BpY0IHCgVfZmlsZSIPCg1TdGF0dXNSZXF1ZXN0IoYDCg5TdGF0dXNSZXNwb25zZRIOCgZsb2dfaWQYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIPCgdsYXN0X2lkGAMgASgGEikKCmR1cmFiaWxpdHkYBCABKA4yFS5nb2V0aGUudjEuRHVyYWJpbGl0eRIZChFpbmRleF9pbnRlcnZhbF9tcxgFIAEoBBIQCgh3cml0YWJsZRgGIAEoCBIOCgZyZWFzb24YByABKAkSCwoDbm93GAggASgGEhcKD2V2ZW50X2J5dGVzX21heBgJIAEoBBIZChFtZXNzYWdlX2J5dGVzX21heBgKIAEoBBIYChBwZW5kaW5nX2VyYXN1cmVzGAsgASgEEicKBmJ1Y2tldBgMIAEoCzIXLmdvZXRoZS52MS5CdWNrZXRTdGF0dXMSKwoIcG9zdGdyZXMYDSABKAsyGS5nb2V0aGUudjEuUG9zdGdyZXNTdGF0dXMSEwoLa2VlcHNfdGltZXMYDiABKAgSFAoMcGxhY2VzX3RpbWVzGA8gASgIIvgBCg5Qb3N0Z3Jlc1N0YXR1cxIUCgxpc19yZWFjaGFibGUYASABKAgSDwoHYWRkcmVzcxgCIAEoCRIOCgZzY2hlbWEYAyABKAkSFgoOc2VydmVyX3ZlcnNpb24YBCABKAkSFgoOc2NoZW1hX3ZlcnNpb24YBSABKA0SFQoNcm91bmRfdHJpcF9tcxgGIAEoARIaChJzeW5jaHJvbm91c19jb21taXQYByABKAkSIAoYaGFzX3N5bmNocm9ub3VzX3N0YW5kYnlzGAggASgIEhQKDGxvY2tfd2FpdGVycxgJIAEoDRIUCgxsb2NrX3dhaXRfbXMYCiABKAEi1wEKDEJ1Y2tldFN0YXR1cxILCgN1cmwYASABKAkSDAoEcm9sZRgCIAEoCRIUCgxhY2tub3dsZWRnZXMYAyABKAgSEQoJYmVoaW5kX21zGAQgASgEEhQKDGJlaGluZF9ieXRlcxgFIAEoBBIcCg9yZXN0b3JhYmxlX2Zyb20YBiABKAZIAIgBARISCgplcnJvcl9jb2RlGAcgASgJEhUKDWVycm9yX21lc3NhZ2UYCCABKAkSEAoId2FybmluZ3MYCSADKAlCEgoQX3Jlc3RvcmFibGVfZnJvbSIUChJQdXJnZUJ1Y2tldFJlcXVlc3QiFQoTUHVyZ2VCdWNrZXRSZXNwb25zZUIUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw", [file_goethe_v1_append, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.ListTopicsRequest
@@ -513,6 +513,124 @@ export const TrimTopicResponseSchema: GenMessage<TrimTopicResponse> = /*@__PURE_
   messageDesc(file_goethe_v1_administration, 12);
 
 /**
+ * @generated from message goethe.v1.PreviewRemovalRequest
+ */
+export type PreviewRemovalRequest = Message<"goethe.v1.PreviewRemovalRequest"> & {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from oneof goethe.v1.PreviewRemovalRequest.removal
+   */
+  removal: {
+    /**
+     * The position of a trim.
+     *
+     * @generated from field: goethe.v1.Position before = 2;
+     */
+    value: Position;
+    case: "before";
+  } | {
+    /**
+     * @generated from field: goethe.v1.Retention retention = 3;
+     */
+    value: Retention;
+    case: "retention";
+  } | { case: undefined; value?: undefined };
+};
+
+/**
+ * Describes the message goethe.v1.PreviewRemovalRequest.
+ * Use `create(PreviewRemovalRequestSchema)` to create a new message.
+ */
+export const PreviewRemovalRequestSchema: GenMessage<PreviewRemovalRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 13);
+
+/**
+ * @generated from message goethe.v1.PreviewRemovalResponse
+ */
+export type PreviewRemovalResponse = Message<"goethe.v1.PreviewRemovalResponse"> & {
+  /**
+   * Number of events that go now.
+   *
+   * @generated from field: uint64 count = 1;
+   */
+  count: bigint;
+
+  /**
+   * Number of events that stay.
+   *
+   * @generated from field: uint64 kept_count = 2;
+   */
+  keptCount: bigint;
+
+  /**
+   * The last sequence that is gone afterwards; 0 if none is.
+   *
+   * @generated from field: uint64 through_sequence = 3;
+   */
+  throughSequence: bigint;
+
+  /**
+   * A trim before this id removes no other events.
+   *
+   * @generated from field: fixed64 before_id = 4;
+   */
+  beforeId: bigint;
+
+  /**
+   * The earliest time among the events that go, in UNIX milliseconds.
+   *
+   * @generated from field: optional sint64 earliest_ms = 5;
+   */
+  earliestMs?: bigint | undefined;
+
+  /**
+   * The latest time among them.
+   *
+   * @generated from field: optional sint64 latest_ms = 6;
+   */
+  latestMs?: bigint | undefined;
+
+  /**
+   * Number of further events that stay only for a hold, or for up to a day.
+   *
+   * @generated from field: uint64 delayed_count = 7;
+   */
+  delayedCount: bigint;
+
+  /**
+   * The consumer whose hold stops the removal.
+   *
+   * @generated from field: string held_by = 8;
+   */
+  heldBy: string;
+
+  /**
+   * True if events that are too old stay behind a younger one.
+   *
+   * @generated from field: bool leaves_older = 9;
+   */
+  leavesOlder: boolean;
+
+  /**
+   * Number of events that go from the topic's dead letters.
+   *
+   * @generated from field: uint64 dead_letter_count = 10;
+   */
+  deadLetterCount: bigint;
+};
+
+/**
+ * Describes the message goethe.v1.PreviewRemovalResponse.
+ * Use `create(PreviewRemovalResponseSchema)` to create a new message.
+ */
+export const PreviewRemovalResponseSchema: GenMessage<PreviewRemovalResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 14);
+
+/**
  * @generated from message goethe.v1.RedactEventsRequest
  */
 export type RedactEventsRequest = Message<"goethe.v1.RedactEventsRequest"> & {
@@ -555,7 +673,7 @@ export type RedactEventsRequest = Message<"goethe.v1.RedactEventsRequest"> & {
  * Use `create(RedactEventsRequestSchema)` to create a new message.
  */
 export const RedactEventsRequestSchema: GenMessage<RedactEventsRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 13);
+  messageDesc(file_goethe_v1_administration, 15);
 
 /**
  * Limits a redaction to the events with these times, and leaves scheduled events alone. Set at least one of the times.
@@ -588,7 +706,7 @@ export type RedactPeriod = Message<"goethe.v1.RedactPeriod"> & {
  * Use `create(RedactPeriodSchema)` to create a new message.
  */
 export const RedactPeriodSchema: GenMessage<RedactPeriod> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 14);
+  messageDesc(file_goethe_v1_administration, 16);
 
 /**
  * @generated from message goethe.v1.RedactSettings
@@ -628,7 +746,7 @@ export type RedactSettings = Message<"goethe.v1.RedactSettings"> & {
  * Use `create(RedactSettingsSchema)` to create a new message.
  */
 export const RedactSettingsSchema: GenMessage<RedactSettings> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 15);
+  messageDesc(file_goethe_v1_administration, 17);
 
 /**
  * @generated from message goethe.v1.RedactEventsResponse
@@ -654,7 +772,7 @@ export type RedactEventsResponse = Message<"goethe.v1.RedactEventsResponse"> & {
  * Use `create(RedactEventsResponseSchema)` to create a new message.
  */
 export const RedactEventsResponseSchema: GenMessage<RedactEventsResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 16);
+  messageDesc(file_goethe_v1_administration, 18);
 
 /**
  * @generated from message goethe.v1.WaitForErasureRequest
@@ -673,7 +791,7 @@ export type WaitForErasureRequest = Message<"goethe.v1.WaitForErasureRequest"> &
  * Use `create(WaitForErasureRequestSchema)` to create a new message.
  */
 export const WaitForErasureRequestSchema: GenMessage<WaitForErasureRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 17);
+  messageDesc(file_goethe_v1_administration, 19);
 
 /**
  * @generated from message goethe.v1.WaitForErasureResponse
@@ -699,7 +817,7 @@ export type WaitForErasureResponse = Message<"goethe.v1.WaitForErasureResponse">
  * Use `create(WaitForErasureResponseSchema)` to create a new message.
  */
 export const WaitForErasureResponseSchema: GenMessage<WaitForErasureResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 18);
+  messageDesc(file_goethe_v1_administration, 20);
 
 /**
  * @generated from message goethe.v1.DeleteTopicRequest
@@ -716,7 +834,7 @@ export type DeleteTopicRequest = Message<"goethe.v1.DeleteTopicRequest"> & {
  * Use `create(DeleteTopicRequestSchema)` to create a new message.
  */
 export const DeleteTopicRequestSchema: GenMessage<DeleteTopicRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 19);
+  messageDesc(file_goethe_v1_administration, 21);
 
 /**
  * @generated from message goethe.v1.DeleteTopicResponse
@@ -729,7 +847,7 @@ export type DeleteTopicResponse = Message<"goethe.v1.DeleteTopicResponse"> & {
  * Use `create(DeleteTopicResponseSchema)` to create a new message.
  */
 export const DeleteTopicResponseSchema: GenMessage<DeleteTopicResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 20);
+  messageDesc(file_goethe_v1_administration, 22);
 
 /**
  * The call fails with GOETHE_CONFLICT if a condition does not hold.
@@ -763,7 +881,7 @@ export type DeleteTopicIfRequest = Message<"goethe.v1.DeleteTopicIfRequest"> & {
  * Use `create(DeleteTopicIfRequestSchema)` to create a new message.
  */
 export const DeleteTopicIfRequestSchema: GenMessage<DeleteTopicIfRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 21);
+  messageDesc(file_goethe_v1_administration, 23);
 
 /**
  * @generated from message goethe.v1.DeleteTopicIfResponse
@@ -776,7 +894,7 @@ export type DeleteTopicIfResponse = Message<"goethe.v1.DeleteTopicIfResponse"> &
  * Use `create(DeleteTopicIfResponseSchema)` to create a new message.
  */
 export const DeleteTopicIfResponseSchema: GenMessage<DeleteTopicIfResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 22);
+  messageDesc(file_goethe_v1_administration, 24);
 
 /**
  * @generated from message goethe.v1.VerifyRequest
@@ -789,7 +907,7 @@ export type VerifyRequest = Message<"goethe.v1.VerifyRequest"> & {
  * Use `create(VerifyRequestSchema)` to create a new message.
  */
 export const VerifyRequestSchema: GenMessage<VerifyRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 23);
+  messageDesc(file_goethe_v1_administration, 25);
 
 /**
  * @generated from message goethe.v1.VerifyResponse
@@ -818,7 +936,7 @@ export type VerifyResponse = Message<"goethe.v1.VerifyResponse"> & {
  * Use `create(VerifyResponseSchema)` to create a new message.
  */
 export const VerifyResponseSchema: GenMessage<VerifyResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 24);
+  messageDesc(file_goethe_v1_administration, 26);
 
 /**
  * @generated from message goethe.v1.VerifyProgress
@@ -844,7 +962,7 @@ export type VerifyProgress = Message<"goethe.v1.VerifyProgress"> & {
  * Use `create(VerifyProgressSchema)` to create a new message.
  */
 export const VerifyProgressSchema: GenMessage<VerifyProgress> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 25);
+  messageDesc(file_goethe_v1_administration, 27);
 
 /**
  * @generated from message goethe.v1.VerifyProblem
@@ -889,7 +1007,7 @@ export type VerifyProblem = Message<"goethe.v1.VerifyProblem"> & {
  * Use `create(VerifyProblemSchema)` to create a new message.
  */
 export const VerifyProblemSchema: GenMessage<VerifyProblem> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 26);
+  messageDesc(file_goethe_v1_administration, 28);
 
 /**
  * @generated from message goethe.v1.StatusRequest
@@ -902,7 +1020,7 @@ export type StatusRequest = Message<"goethe.v1.StatusRequest"> & {
  * Use `create(StatusRequestSchema)` to create a new message.
  */
 export const StatusRequestSchema: GenMessage<StatusRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 27);
+  messageDesc(file_goethe_v1_administration, 29);
 
 /**
  * @generated from message goethe.v1.StatusResponse
@@ -1016,7 +1134,7 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
  * Use `create(StatusResponseSchema)` to create a new message.
  */
 export const StatusResponseSchema: GenMessage<StatusResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 28);
+  messageDesc(file_goethe_v1_administration, 30);
 
 /**
  * What the server has found at the last check of its database.
@@ -1096,7 +1214,7 @@ export type PostgresStatus = Message<"goethe.v1.PostgresStatus"> & {
  * Use `create(PostgresStatusSchema)` to create a new message.
  */
 export const PostgresStatusSchema: GenMessage<PostgresStatus> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 29);
+  messageDesc(file_goethe_v1_administration, 31);
 
 /**
  * How a log and its bucket differ.
@@ -1173,7 +1291,7 @@ export type BucketStatus = Message<"goethe.v1.BucketStatus"> & {
  * Use `create(BucketStatusSchema)` to create a new message.
  */
 export const BucketStatusSchema: GenMessage<BucketStatus> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 30);
+  messageDesc(file_goethe_v1_administration, 32);
 
 /**
  * @generated from message goethe.v1.PurgeBucketRequest
@@ -1186,7 +1304,7 @@ export type PurgeBucketRequest = Message<"goethe.v1.PurgeBucketRequest"> & {
  * Use `create(PurgeBucketRequestSchema)` to create a new message.
  */
 export const PurgeBucketRequestSchema: GenMessage<PurgeBucketRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 31);
+  messageDesc(file_goethe_v1_administration, 33);
 
 /**
  * @generated from message goethe.v1.PurgeBucketResponse
@@ -1199,5 +1317,5 @@ export type PurgeBucketResponse = Message<"goethe.v1.PurgeBucketResponse"> & {
  * Use `create(PurgeBucketResponseSchema)` to create a new message.
  */
 export const PurgeBucketResponseSchema: GenMessage<PurgeBucketResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 32);
+  messageDesc(file_goethe_v1_administration, 34);
 
