@@ -10,6 +10,8 @@ import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import type { ServableLog } from '../../server/src/given-log.js'
 import { type LogServer, serve } from '../../server/src/serve.js'
 import { type Mounted, mount } from '../../server/tests-support/mounted.js'
+import type { Run } from '../../workflows/src/index.js'
+import { workflows } from '../../workflows/src/workflows.js'
 import { connect } from './index.js'
 import { connect as connectWeb } from './web/index.js'
 
@@ -163,6 +165,43 @@ function checksOn(open: () => Promise<ServableLog>): void {
     expect(error.issues).toEqual([issue])
   })
 }
+
+test('a server around strict schemas takes only their types, and journals', async () => {
+  await using plain = await EventLog.open(new MemoryLevel())
+  const log = withSchemas(plain, schemas, { strict: true })
+  await using server = await serve(log, { http: { port: 0 }, grpc: { port: 0 } })
+  await using app = await mount(log)
+  await using grpc = connect(`goethe://127.0.0.1:${server.addresses.grpc.port}`)
+  await using web = connectWeb(app.url)
+  const refusal = 'one of the types with a schema, Booked, Paid; got'
+  for (const client of [grpc, web as unknown as EventLogApi]) {
+    for (const event of [{ ...booked, type: 'Boked' }, { data: 1 }, { type: 'Started' }]) {
+      for (const write of [
+        () => client.append('a', event),
+        () => client.appendAll([{ topic: 'a', payloads: [booked, event] }]),
+        () => client.schedule('a', event, later),
+        () => client.append('a', booked, { schedule: [{ event, ...later }] }),
+      ])
+        await expect(write()).rejects.toThrow(refusal)
+    }
+  }
+  const cloudEvent = { specversion: '1.0', id: '1', source: '/a', ...booked, type: 'Boked' }
+  for (const [headers, body] of [
+    [{ 'ce-specversion': '1.0', 'ce-id': '1', 'ce-source': '/a', 'ce-type': 'Boked' }, booked.data],
+    [{ 'content-type': 'application/cloudevents+json' }, cloudEvent],
+    [{ 'content-type': 'application/cloudevents-batch+json' }, [cloudEvent]],
+  ] as const) {
+    const request = { method: 'POST', headers, body: JSON.stringify(body) }
+    expect(await (await app.ask('/v1/topics/a/events', request)).text()).toContain(refusal)
+  }
+  expect([await plain.topics(), await plain.scheduled('*')]).toEqual([[], []])
+
+  await grpc.append('a', booked)
+  const flows = workflows(grpc, { greet: (run: Run) => run.step('greet', () => 'hello') })
+  await using _worker = await flows.work()
+  await flows.start('greet', 'one')
+  expect(await flows.result('one')).toBe('hello')
+})
 
 describe('a log in memory', () => {
   checksOn(() => EventLog.open(new MemoryLevel()))

@@ -111,7 +111,7 @@ describe.each([true, false])('an event that readers would refuse, with exact: %s
     const validate = (value: any): any => (value.amount >= 0 ? { value } : { issues })
     const number = { '~standard': { version: 1, vendor: 'own', validate } } as const
     const { client } = await start({ Paid: first.next(number, upcast) }, exact)
-    await expect(client.append('paid', paid({ amount: 'x' }, 1))).rejects.toThrow('has no value')
+    await expect(client.append('paid', paid({ amount: 'x' }, 1))).rejects.toThrow('data.amount')
     await client.append('paid', paid(euros, 1))
   })
 
@@ -208,7 +208,7 @@ test('a prepared version needs its own tags if the type has any', async () => {
 })
 
 test('an upcast for the tags gets the topic of its event', async () => {
-  const all = versions(inEuros).next(inCents, (_, { topic }) => ({ amount: topic }))
+  const all = versions(inEuros).next(inCents, (_, { topic }) => ({ amount: topic, unit: 'cent' }))
   const { plain, client } = await start({ Paid: { ...all, tags } })
   const schedule = [{ topic: 'b', event: paid(euros), key: 'k', delayMs: 3_600_000 }]
   await client.append('a', [paid(euros)], { schedule })

@@ -111,6 +111,22 @@ test('a dry run names the rows that a schema refuses, as the import does', async
 
 const typed = `import --topic a ${dated} --type Read`
 
+test.for(['import --topic a', 'append a'])('%s needs a type of strict schemas', async (command) => {
+  const validate = (value: unknown) => ({ value })
+  const Read = { '~standard': { version: 1, vendor: 'own', validate } } as const
+  await using log = await memoryLog()
+  const checked = withSchemas(log, { Read }, { strict: true })
+  await using server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
+  place = ['--server', `goethe://127.0.0.1:${server.addresses.grpc.port}`]
+  for (const more of [' --type Raed', ' --type Raed --dry-run', '', ' --dry-run']) {
+    const { code, stderr } = await goethe(`${command} ${dated}${more}`, table('1:5 2:5'))
+    expect(stderr).toContain('one of the types with a schema, Read')
+    expect(code).not.toBe(0)
+  }
+  await goethe(`${command} ${dated} --type Read`, table('1:5 2:5'))
+  expect(await days()).toBe('1 2')
+})
+
 test.for([
   [(row: any) => ({ wh: Number(row.wh), id: row.id, at: row.at }), 'is already', '--resume'],
   [(row: any) => ({ ...row, wh: row.wh.trim() }), 'is already', '--resume --allow-changed'],

@@ -2,8 +2,9 @@
 import { ArgumentError, type NewEvent, type Payload, type TimeInput } from '@goethe/core'
 import { checkTime } from '@goethe/core/internal'
 import { cloudEventType } from '../cloudevents/media-type.js'
-import { keepingJournals } from './callers-journals.js'
+import { keepingJournals, looksLikeJournal } from './callers-journals.js'
 import { checkedInItsVersion, refuseUnnamedVersion } from './callers-versions.js'
+import { refuseUnknownType } from './checked-new-event.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { asRefusal } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
@@ -15,16 +16,17 @@ export type Check = (
   time?: TimeInput,
 ) => Payload | NewEvent
 
-/** An event whose type has no schema passes, because callers have no other log for such events. */
+/** Without `strict`, an event whose type has no schema passes, because callers have no other log for such events. */
 export function checkOfCallers(
   types: ReadonlyMap<string, TypeSchemas>,
   formOf: FormOf,
-  requireVersion: boolean,
+  { strict, requireVersion }: { strict: boolean; requireVersion: boolean },
 ): Check {
   return (given, topic, time) => {
     const { type, metadata } = given as NewEvent
     const schemas = types.get(type ?? '')
-    if (schemas === undefined) return given
+    if (schemas === undefined)
+      return strict && !looksLikeJournal(given as NewEvent) ? refuseUnknownType(types, type) : given
     if (Reflect.get(metadata ?? {}, 'datacontenttype') === cloudEventType) {
       throw new ArgumentError(
         `The schema of '${type}' describes the data, but this payload is a whole CloudEvent. ` +
@@ -59,7 +61,7 @@ function refuseUnreadable(
   const subject = `In a trial read with the sequence 1, the data of an event '${event.type}'`
   try {
     // An upcast may copy the sequence into the data, so it must be one that a stored event can have.
-    read.assertReadable(unstoredEvent(event, topic, 1, id), subject)
+    read.tryRead(unstoredEvent(event, topic, 1, id), subject)
   } catch (error) {
     throw asRefusal(error)
   }

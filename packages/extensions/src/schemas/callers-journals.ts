@@ -3,8 +3,7 @@
  * client, because each caller could then claim to write one. So it only makes sure that no schema changes such an event.
  */
 import { ArgumentError, type NewEvent } from '@goethe/core'
-import { jsonOf } from './checked-new-event.js'
-import { dataOfJson } from './data-fields.js'
+import { dataOfJson, jsonOf } from './data-fields.js'
 import { isSameOutput } from './same-output.js'
 import { withAdvice } from './schema-error.js'
 
@@ -13,12 +12,20 @@ const journalType =
 const journalTag = /^(?:run|journal|trigger):/
 const typesWithoutData = ['Created', 'SweepDue']
 
+/** The tag by which an event looks like one of a journal. */
+function journalTagOf({ type = '', tags = [] }: NewEvent): string | undefined {
+  return journalType.test(type) ? tags.find((one) => journalTag.test(one)) : undefined
+}
+
+export function looksLikeJournal(event: NewEvent): boolean {
+  if (journalTagOf(event) !== undefined) return true
+  return typesWithoutData.includes(event.type ?? '') && jsonOf(event) === ''
+}
+
 /** Returns the result of `check`. Its errors get the remedy if the event looks like one of a journal. */
 export function keepingJournals(event: NewEvent, check: (event: NewEvent) => NewEvent): NewEvent {
-  const { type = '', tags = [] } = event
-  const tag = journalType.test(type) ? tags.find((one) => journalTag.test(one)) : undefined
-  const isBare = typesWithoutData.includes(type) && jsonOf(event) === ''
-  if (tag === undefined && !isBare) return check(event)
+  if (!looksLikeJournal(event)) return check(event)
+  const [type, tag] = [event.type, journalTagOf(event)]
   try {
     const checked = check(event)
     if (tag === undefined || isSameOutput(dataOf(event), dataOf(checked))) return checked

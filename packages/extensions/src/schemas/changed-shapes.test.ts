@@ -23,6 +23,11 @@ async function store(schema: SchemaDefinition, data: unknown, exact = true): Pro
   await withSchemas(log, { A: schema }, { exact }).append('a', { type: 'A', data })
 }
 
+/** Stores any output, as release 0.14 did without a declaration. */
+async function storeAny(schema: z.ZodType, data: unknown, exact = true): Promise<void> {
+  await store({ schema, output: z.any() }, data, exact)
+}
+
 async function read(schema: SchemaDefinition): Promise<unknown[]> {
   const events = await withSchemas(log, { A: schema }).read('a').toArray()
   return events.map(({ data }) => data)
@@ -54,13 +59,6 @@ describe('an output that was stored before the schema changed', () => {
     ])
   })
 
-  test('warns of a new default that changes on each read', async () => {
-    let count = 0
-    await store(first, { megabytes: 3 })
-    await read(first.extend({ id: z.number().default(() => ++count) }))
-    expect(warnings).toEqual([expect.stringContaining('another default on each read in data.id')])
-  })
-
   test.each<SchemaDefinition>([
     z.object({ megabytes: z.number().max(2) }),
     z.object({ megabytes: z.number().int() }),
@@ -69,7 +67,9 @@ describe('an output that was stored before the schema changed', () => {
   ])('stays as it is under a stricter rule, with one warning (%#)', async (schema) => {
     for (const _ of [1, 2]) await store(first, { megabytes: 3.5 })
     expect(await read(schema)).toEqual([{ megabytes: 3.5 }, { megabytes: 3.5 }])
-    expect(warnings).toEqual([expect.stringContaining('in data.megabytes. The schema has changed')])
+    expect(warnings).toEqual([
+      expect.stringContaining('in data.megabytes. If the schema has changed'),
+    ])
   })
 
   test.each<SchemaDefinition>([
@@ -79,7 +79,7 @@ describe('an output that was stored before the schema changed', () => {
     type({ megabytes: 'string' }),
   ])('throws if a field has another type (%#)', async (schema) => {
     await store(first, { megabytes: 3 })
-    await expect(read(schema)).rejects.toThrow('data.megabytes: the stored value has another type')
+    await expect(read(schema)).rejects.toThrow(/schema: data\.megabytes: .*add an upcast/)
   })
 
   test('gets another type if the schema converts it', async () => {
@@ -100,14 +100,14 @@ describe('an output that was stored before the schema changed', () => {
   ])('throws if it lacks a required field (%#)', async (schema) => {
     await store(first, { megabytes: 3 })
     await expect(read(schema)).rejects.toThrow(SchemaError)
-    await expect(read(schema)).rejects.toThrow(/data\.name: this required field.*add an upcast/)
+    await expect(read(schema)).rejects.toThrow(/data\.name: .*add an upcast/)
   })
 
   test.each([
     [cents, 2],
     [length, 'abc'],
   ])('throws for each such event beside a transform too (%#)', async (a, input) => {
-    for (const _ of [1, 2]) await store(z.object({ a }), { a: input })
+    for (const _ of [1, 2]) await storeAny(z.object({ a }), { a: input })
     const A = z.object({ a, name: z.string() })
     const events = await withSchemas(log, { A }).read('a').toArray()
     for (const at of [0, 1]) expect(() => events[at]!.data).toThrow('data.name')
@@ -118,7 +118,7 @@ describe('an output that was stored before the schema changed', () => {
     const schema = first
       .extend({ secret: z.string() })
       .transform(({ megabytes }) => ({ megabytes }))
-    await expect(read(schema)).rejects.toThrow("'output'")
+    await expect(read(schema)).rejects.toThrow('output: z.looseObject({ megabytes: z.number() })')
     expect(await read({ schema, output: first })).toEqual([{ megabytes: 3 }])
   })
 
@@ -135,7 +135,7 @@ describe('an output that was stored before the schema changed', () => {
   test('throws if it fits no member of a union', async () => {
     const gift = z.object({ gift: z.string() })
     await store(z.union([first, gift]), { megabytes: 3 })
-    await expect(read(z.union([inBytes, gift, z.string()]))).rejects.toThrow('no member')
+    await expect(read(z.union([inBytes, gift, z.string()]))).rejects.toThrow(SchemaError)
     expect(await read(z.union([inBytes, gift, first]))).toEqual([{ megabytes: 3 }])
   })
 
@@ -143,7 +143,7 @@ describe('an output that was stored before the schema changed', () => {
     const [id, gift] = [z.number(), z.string()]
     await store(z.union([first.extend({ id }), z.object({ id, gift })]), { id: 1, megabytes: 3 })
     const schema = z.union([inBytes.extend({ id }), z.object({ id, gift })])
-    await expect(read(schema)).rejects.toThrow('no member')
+    await expect(read(schema)).rejects.toThrow(SchemaError)
   })
 
   test('throws for a new field beside a stricter rule, but not for an old one', async () => {
@@ -156,113 +156,50 @@ describe('an output that was stored before the schema changed', () => {
     await expect(read(stricter.extend({ copies }))).rejects.toThrow('data.copies')
   })
 
+  test.each<(n: boolean) => SchemaDefinition>([
+    (n) =>
+      v.object({
+        megabytes: v.pipe(v.number(), v.maxValue(2)),
+        n: n ? v.optional(v.number(), 1) : v.optional(v.number()),
+      }),
+    (n) => type({ megabytes: 'number <= 2' }).merge(n ? { n: 'number = 1' } : { 'n?': 'number' }),
+  ])('tells a default from an optional field beside a stricter rule (%#)', async (schemaOf) => {
+    await store(first, { megabytes: 3 })
+    expect(await read(schemaOf(false))).toEqual([{ megabytes: 3 }])
+    await expect(read(schemaOf(true))).rejects.toThrow('data.n: the event lacks this field')
+  })
+
   test('loses a field that the schema has lost', async () => {
     await store(first, { megabytes: 3 })
     expect(await read(z.object({ n: z.number().default(1) }))).toEqual([{ n: 1 }])
   })
 })
 
-describe('a transformed output that was stored before the schema got a field', () => {
+describe('a schema that keeps the shape of its output', () => {
   const copies = z.number().default(1)
   const note = z.string().optional()
 
-  test.each<[z.ZodType, unknown, unknown]>([
-    [cents, 2, 200],
-    [length, 'abc', 3],
-    [inWords, 'five', 5],
-  ])('throws on each read until it has an upcast (%#)', async (a, input, output) => {
-    const before = z.object({ a, note })
-    await store(before, { a: input })
-    expect(await read(before)).toEqual([{ a: output }])
+  test('needs an upcast or an output for a new default', async () => {
+    const before = z.object({ a: cents, note })
+    await store(before, { a: 2 })
     const schema = before.extend({ copies })
-    const checked = withSchemas(log, { A: schema })
-    for (const _ of [1, 2]) {
-      const event = await checked.seek('a', 1)
-      expect(() => event!.data).toThrow(/schema: data\.copies.*'output'$/)
-    }
+    await expect(read(schema)).rejects.toThrow(/schema: data\.copies.*output: /)
     const upcast = versions(before).next(schema, (data) => ({ ...data, copies: 1 }))
-    expect(await read(upcast)).toEqual([{ a: output, copies: 1 }])
+    const output = z.object({ a: z.number(), note, copies })
+    for (const one of [upcast, { schema, output }])
+      expect(await read(one)).toEqual([{ a: 200, copies: 1 }])
     expect(warnings).toEqual([])
   })
 
-  test.each<[z.ZodType, unknown, unknown]>([
-    [parsed, '5', 5],
-    [z.stringbool(), 'yes', true],
-    [z.string().transform((text) => text.split(',')), 'a,b', ['a', 'b']],
-    [z.string().transform((text) => JSON.parse(text) as unknown), '{"b":1}', { b: 1 }],
-    [z.iso.datetime().transform((text) => new Date(text)), '1970-01-01T00:00:00Z', new Date(0)],
-    [z.date().default(new Date(0)), undefined, new Date(0)],
-    [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
-  ])('gets its default if the schema keeps the other values (%#)', async (a, input, output) => {
-    for (const _ of [1, 2]) await store(z.array(z.object({ a })), [{ a: input }])
-    const filled = [{ a: output, copies: 1 }]
-    expect(await read(z.array(z.object({ a, copies, note })))).toEqual([filled, filled])
-    expect(warnings).toEqual([])
-  })
-
-  test('needs no optional field if the schema takes the output', async () => {
+  test('needs nothing for a new optional field', async () => {
     await store(z.object({ a: cents }), { a: 2 })
     expect(await read(z.object({ a: cents, note }))).toEqual([{ a: 200 }])
   })
 
-  test('gets its default with valibot and arktype', async () => {
-    const a = v.pipe(v.string(), v.transform(Number))
-    await store(v.object({ a }), { a: '5' })
-    expect(await read(v.object({ a, n: v.optional(v.number(), 1) }))).toEqual([{ a: 5, n: 1 }])
-    expect(await read(type({ a: 'string.numeric.parse', n: 'number = 1' }))).toEqual([
-      { a: 5, n: 1 },
-    ])
-  })
-
-  test('gets a new default of an optional field, and a new computed field', async () => {
-    const before = z.object({ a: parsed, copies: z.number().optional() })
-    await store(before, { a: '5' })
-    expect(await read(before.extend({ copies }))).toEqual([{ a: 5, copies: 1 }])
-    const computing = before.transform((data) => ({ ...data, tax: data.a / 5 }))
-    expect(await read(computing)).toEqual([{ a: 5, tax: 1 }])
-  })
-
-  test.each([
-    [(item: z.ZodType) => item, { sku: 'a' }],
-    [(item: z.ZodType) => item.optional(), { sku: 'a' }],
-    [(item: z.ZodType) => z.array(item), [{ sku: 'a' }]],
-  ])('throws for a new field within a renamed object (%#)', async (around, input) => {
-    const renaming = (more: object) =>
-      z
-        .object({ line_item: around(z.object({ sku: z.string(), note, ...more })) })
-        .transform(({ line_item }) => ({ lineItem: line_item }))
-    await store(renaming({}), { line_item: input })
-    expect(await read(renaming({}))).toEqual([{ lineItem: input }])
-    await expect(read(renaming({ copies }))).rejects.toThrow(/data\.line_item.*copies/)
-    await expect(read(renaming({ fee: z.number() }))).rejects.toThrow(/data\.line_item.*fee/)
-  })
-
-  test('throws if a field has another type, but not if only its transform has gone', async () => {
-    const before = z.object({ a: parsed, b: z.string() })
-    await store(before, { a: '5', b: 'x' })
-    await expect(read(before.extend({ a: z.string() }))).rejects.toThrow('data.a: the stored value')
-    await expect(read(before.extend({ b: z.number() }))).rejects.toThrow('data.b: the stored value')
-    expect(await read(before.extend({ a: z.number() }))).toEqual([{ a: 5, b: 'x' }])
-  })
-
-  test('throws only for its own member of a union, in any order', async () => {
-    const member = (kind: string) => z.object({ kind: z.literal(kind), a: length })
-    const before = z.discriminatedUnion('kind', [member('x'), member('y')])
-    for (const kind of ['x', 'y', 'x']) await store(before, { kind, a: 'abc' })
-    const A = z.discriminatedUnion('kind', [member('x'), member('y').extend({ copies })])
-    const events = await withSchemas(log, { A }).read('a').toArray()
-    expect(events[0]!.data).toEqual({ kind: 'x', a: 3 })
-    expect(() => events[1]!.data).toThrow('data.copies')
-    expect(events[2]!.data).toEqual({ kind: 'x', a: 3 })
-  })
-
-  test('warns if an upcast leaves out a field that may have a default', async () => {
-    await store(z.object({ a: inWords }), { a: 'five' })
-    const schema = z.object({ a: inWords, note })
-    await read({ schema, upcasts: [({ a }) => ({ a, note: undefined })] })
-    expect(warnings).toEqual([])
-    await read({ schema, upcasts: [(data) => data] })
-    expect(warnings).toEqual([expect.stringContaining('may lack a default in data.note')])
+  test('gets a new default beside a date that only a default can make', async () => {
+    const before = z.object({ at: z.date().default(new Date(0)) })
+    await store(before, {})
+    expect(await read(before.extend({ copies }))).toEqual([{ at: new Date(0), copies: 1 }])
   })
 
   test('throws if the value would come from a second transform', async () => {
@@ -272,41 +209,66 @@ describe('a transformed output that was stored before the schema got a field', (
       .transform(({ a, total = a }) => ({ a, total }))
     await expect(read(schema)).rejects.toThrow('data.total')
   })
+})
 
-  test('throws for a required one beside a renamed field', async () => {
-    const renaming = (more: object) =>
-      z
-        .object({ user_id: z.string(), ...more })
-        .transform(({ user_id, ...rest }) => ({ userId: user_id, ...rest }))
-    await store(renaming({}), { user_id: 'a' })
-    await expect(read(renaming({ fee: z.number() }))).rejects.toThrow('data.fee')
-    expect(await read(renaming({}))).toEqual([{ userId: 'a' }])
+describe('a schema that refuses its output or gives it another shape', () => {
+  const id = z.number()
+  const renamed = z.object({ a: z.string() }).transform(({ a }) => ({ b: a }))
+
+  test.each<[z.ZodType, unknown, unknown]>([
+    [parsed, '5', 5],
+    [inWords, 'five', 5],
+    [renamed, { a: 'x' }, { b: 'x' }],
+    [
+      z.object({ a: z.string().optional() }).transform(({ a }) => ({ b: a })),
+      { a: 'x' },
+      { b: 'x' },
+    ],
+    [z.array(z.number()).transform((list) => [...list, 0]), [1], [1, 0]],
+    [z.string().transform((text) => JSON.parse(text) as unknown), '"x"', 'x'],
+    [z.number().max(10).pipe(cents), 2, 200],
+    [
+      z.union([z.object({ id, paid: length }), z.object({ id, due: id.default(9) })]),
+      { id: 1, paid: 'abc' },
+      { id: 1, paid: 3 },
+    ],
+  ])("needs 'output' for appends and reads (%#)", async (schema, input, output) => {
+    await expect(store(schema, input)).rejects.toThrow(ArgumentError)
+    await storeAny(schema, input)
+    await expect(read(schema)).rejects.toThrow('output: z.')
+    expect(await read({ schema, output: z.any() })).toEqual([output])
   })
 
-  test('is checked after any number of other forms', async () => {
-    const counts = z.record(z.string(), z.number())
-    const schema = z.object({ b: length, counts })
-    for (let n = 0; n < 101; n++) await store(schema, { b: 'x', counts: { [`item${n}`]: 1 } })
-    await store(z.object({ a: length, counts }), { a: 'x', counts: {} })
-    await expect(read(schema)).rejects.toThrow('data.b')
+  test('needs none with exact: false, or as the version before a prepared one', async () => {
+    await store(renamed, { a: 'x' }, false)
+    const all = versions(renamed).prepare(first, ({ b }) => ({ megabytes: b.length }))
+    await store(all, { a: 'xy' })
+    expect(await read(all)).toEqual([{ megabytes: 1 }, { megabytes: 2 }])
+  })
+
+  test('has outputs that a schema without the transform reads', async () => {
+    await storeAny(z.object({ a: parsed }), { a: '5' })
+    expect(await read(z.object({ a: id, n: id.default(1) }))).toEqual([{ a: 5, n: 1 }])
+    await expect(read(z.object({ a: z.string() }))).rejects.toThrow('data.a')
   })
 })
 
 describe('an unchanged schema', () => {
   test.each<[SchemaDefinition, unknown, unknown]>([
-    [z.object({ a: length, b: z.string().optional() }), { a: 'abc' }, { a: 3 }],
+    [
+      z.object({ a: z.string().trim(), b: z.coerce.bigint() }),
+      { a: ' a', b: 1 },
+      { a: 'a', b: 1n },
+    ],
     [z.object({ a: cents }), { a: 2 }, { a: 200 }],
     [
-      z.object({ a: cents }).transform(({ a }) => (a > 999 ? { a, isLarge: true } : { a })),
+      z.object({ a: cents }).transform(({ a }) => (a > 99_999 ? { a, isLarge: true } : { a })),
       { a: 2 },
       { a: 200 },
     ],
-    [z.array(z.number()).transform((list) => [...list, 0]), [1], [1, 0]],
     [z.any().transform((data) => ((data.a *= 100), data)), { a: 2 }, { a: 200 }],
-    [z.object({ a: z.string() }).transform(({ a }) => ({ b: a })), { a: 'x' }, { b: 'x' }],
     [z.object({ a: z.date().default(new Date(1)) }), {}, { a: new Date(1) }],
     [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
-    [z.string().transform((text) => JSON.parse(text) as unknown), '"x"', 'x'],
   ])('gives its output back without a warning (%#)', async (schema, input, output) => {
     await store(schema, input)
     expect(await read(schema)).toEqual([output])
@@ -315,7 +277,7 @@ describe('an unchanged schema', () => {
 
   test.each<[z.ZodType, unknown, unknown]>([
     [z.string().transform((text) => new Date(text)), new Date(1), new Date(1)],
-    [length, 'abc', 3],
+    [cents, 2, 200],
   ])('never gives the data of another member of a union (%#)', async (paid, input, output) => {
     const id = z.number()
     const schema = z.union([z.object({ id, paid }), z.object({ id, due: z.number().default(9) })])
@@ -324,45 +286,41 @@ describe('an unchanged schema', () => {
     expect(warnings).toEqual([])
   })
 
-  test.each([undefined, z.string(), z.string().default('open')])(
-    'gives the data and a warning once a rule about the time fails (%#)',
-    async (state) => {
-      let now = 0
-      const id = z.number()
-      const own = z.object({ id, due: id.refine((due) => due > now), note: id.optional() })
-      const schema = state ? z.union([own, z.object({ id, state })]) : own
-      await store(schema, { id: 1, due: 5 })
-      now = 9
-      expect(await read(schema)).toEqual([{ id: 1, due: 5 }])
-      expect(warnings).toHaveLength(1)
-    },
-  )
+  test('gives the data and a warning once a rule about the time fails', async () => {
+    let now = 0
+    const id = z.number()
+    const schema = z.object({ id, due: id.refine((due) => due > now), note: id.optional() })
+    await store(schema, { id: 1, due: 5 })
+    now = 9
+    expect(await read(schema)).toEqual([{ id: 1, due: 5 }])
+    expect(warnings).toHaveLength(1)
+  })
 
-  test.each([undefined, null, Number.NaN, 7])(
-    'keeps a computed field for which the transform now finds %s',
-    async (later) => {
-      let price: unknown = 5
-      const schema = z.object({ sku: z.string() }).transform((data) => ({ ...data, price }))
-      await store(schema, { sku: 'a' })
-      price = later
-      expect(await read(schema)).toEqual([{ sku: 'a', price: 5 }])
-    },
-  )
+  test('keeps a computed value, and never replaces it with an empty one', async () => {
+    let price: unknown = 5
+    const schema = z.object({ sku: z.string() }).transform((data) => ({ ...data, price }))
+    await store(schema, { sku: 'a' })
+    price = 7
+    expect(await read(schema)).toEqual([{ sku: 'a', price: 5 }])
+    for (price of [undefined, null, Number.NaN])
+      await expect(read(schema)).rejects.toThrow('data.price')
+  })
 
   test('gives a transform only the input and its own output', async () => {
     const hash = vi.fn<(text: string) => string>((text) => `#${text}`)
-    const schema = z.object({ password: z.string().transform(hash), a: length })
-    await store(schema, { password: 'a', a: 'abc' })
+    const schema = z.object({ password: z.string().transform(hash) })
+    await store(schema, { password: 'a' })
     expect(new Set(hash.mock.calls.map(([text]) => text))).toEqual(new Set(['a', '#a']))
   })
 
-  test('runs a transform once for all outputs of one form', async () => {
+  test("runs no transform on a read if it has an 'output'", async () => {
     const hash = vi.fn<(text: string) => string>((text) => `#${text}`)
-    const schema = z.object({ password: z.string().transform(hash) })
+    const output = z.object({ password: z.string() })
+    const schema = { schema: z.object({ password: z.string().transform(hash) }), output }
     for (const password of ['a', 'b', 'c']) await store(schema, { password })
     hash.mockClear()
     expect(await read(schema)).toEqual([{ password: '#a' }, { password: '#b' }, { password: '#c' }])
-    expect(hash).toHaveBeenCalledTimes(1)
+    expect(hash).not.toHaveBeenCalled()
   })
 })
 
@@ -383,40 +341,36 @@ describe('the result of an upcast', () => {
   })
 
   test('throws for NaN beside a transformed field, which causes no warning', async () => {
-    await store(first.extend({ name: length }), { megabytes: 3, name: 'abc' })
-    const schema = inBytes.extend({ name: length })
+    await store(first.extend({ name: cents }), { megabytes: 3, name: 1 })
+    const schema = inBytes.extend({ name: cents })
     await read({ schema, upcasts: [({ name }) => ({ name, bytes: 1 })] })
     expect(warnings).toEqual([])
     const wrong = read({ schema, upcasts: [(data) => ({ name: data.name, ...misspelt(data) })] })
     await expect(wrong).rejects.toThrow('data.bytes')
   })
 
-  test('throws for NaN beside a dropped field, which is not taken for a missing one', async () => {
-    const pin = z.string()
-    await store(
-      first.extend({ pin }).transform(({ megabytes }) => ({ megabytes })),
-      { megabytes: 3, pin: '1' },
-    )
-    const schema = inBytes.extend({ pin }).transform(({ bytes }) => ({ bytes }))
-    expect(await read({ schema, upcasts: [() => ({ bytes: 1 })] })).toEqual([{ bytes: 1 }])
-    await expect(read({ schema, upcasts: [misspelt] })).rejects.toThrow('data.bytes')
-  })
-
-  test.each([true, false])('may pass on what the schema has made undefined (%s)', async (exact) => {
-    const before = z.object({ nick: z.nullable(z.string()).transform((text) => text ?? undefined) })
-    await store(before, { nick: null }, exact)
-    const schema = versions(before).next(before.extend({ age: z.number() }), (data) => ({
-      ...data,
-      age: 0,
-    }))
-    expect(await read(schema)).toEqual([{ nick: undefined, age: 0 }])
-  })
-
-  test('may have dates for fields that take text and for fields that take a Date', async () => {
+  test('keeps its other fields, and gets the defaults', async () => {
     await store(first, { megabytes: 3 })
-    const schema = z.object({ a: z.date(), b: z.string().transform((text) => new Date(text)) })
-    await read({ schema, upcasts: [() => ({ a: new Date(1), b: new Date(2) })] })
-    expect(warnings).toEqual([])
+    const schema = inBytes.extend({ n: z.number().default(1) })
+    const upcasts = [(data: object) => ({ ...data, bytes: 3e6 })]
+    expect(await read({ schema, upcasts })).toEqual([{ megabytes: 3, bytes: 3e6, n: 1 }])
+  })
+
+  test.each([z.date(), z.string().transform((text) => new Date(text))])(
+    'may have a date for a field that takes a Date or text (%#)',
+    async (at) => {
+      await store(first, { megabytes: 3 })
+      const upcasts = [() => ({ at: new Date(1) })]
+      expect(await read({ schema: z.object({ at }), upcasts })).toEqual([{ at: new Date(1) }])
+      expect(warnings).toEqual([])
+    },
+  )
+
+  test("needs 'output' if it has an instance of a class", async () => {
+    await store(first, { megabytes: 3 })
+    const [schema, upcasts] = [z.url().transform((text) => new URL(text)), [() => new URL('a:b')]]
+    await expect(read({ schema, upcasts })).rejects.toThrow('cannot be checked')
+    expect(await read({ schema, upcasts, output: z.instanceof(URL) })).toEqual([new URL('a:b')])
   })
 
   test("throws if it does not match the schema in 'output'", async () => {
@@ -430,11 +384,19 @@ describe("the schema in 'output'", () => {
   const currency = z.string().default('EUR')
 
   test('supplies defaults beside a transform', async () => {
-    await store(z.object({ name: length }), { name: 'abc' })
+    await storeAny(z.object({ name: length }), { name: 'abc' })
     const schema = z.object({ name: length, currency })
     const output = z.object({ name: z.number(), currency })
     expect(await read({ schema, output })).toEqual([{ name: 3, currency: 'EUR' }])
     expect(warnings).toEqual([])
+  })
+
+  test('must accept the output of an append, and keep its values', async () => {
+    await expect(store({ schema: cents, output: cents }, 2)).rejects.toThrow('must not transform')
+    await expect(store({ schema: cents, output: z.number().max(9) }, 2)).rejects.toThrow(
+      ArgumentError,
+    )
+    expect(await log.topics()).toEqual([])
   })
 
   test('must be a schema for the output', () => {

@@ -1,16 +1,11 @@
 import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
 import { checkKeptInJson, describeValue } from '@goethe/core/internal'
 import { plainEvent, withMetadata } from '../new-events.js'
-import { dataOfJson } from './data-fields.js'
+import { dataOfJson, jsonOf } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
+import { relayedEvent } from './relayed-event.js'
 import { asRefusal } from './schema-error.js'
 import type { FormOf, StoredForm } from './stored-form.js'
-
-declare class TextDecoder {
-  decode(bytes: Uint8Array): string
-}
-
-const decoder = new TextDecoder()
 
 /**
  * Returns an event to append in the form that `formOf` chooses, with its declared tags. Throws
@@ -20,16 +15,31 @@ export function checkedNewEvent(
   schemas: ReadonlyMap<string, TypeSchemas>,
   formOf: FormOf,
   event: Payload | NewEvent,
+  topic: string,
 ): Payload | NewEvent {
   const { type } = (event ?? {}) as NewEvent
-  const schema = schemas.get(type ?? '')?.written
-  if (schema === undefined) {
-    const known = [...schemas.keys()].join(', ')
-    throw new ArgumentError(
-      `An event must have one of the types with a schema, ${known}; got ${describeValue(type)}`,
-    )
+  const { written, read } = schemas.get(type ?? '') ?? refuseUnknownType(schemas, type)
+  const relayed = relayedEvent(event as NewEvent, topic)
+  if (relayed === undefined) return checkedBy(written, formOf, event as NewEvent)
+  const subject = `The copy of an event '${type}'`
+  try {
+    const data = read.tryRead(relayed.stored, subject)
+    const isTaggedAsWritten =
+      written !== read && written.hasTags && relayed.version <= written.version
+    const tags = isTaggedAsWritten
+      ? written.tagsOf(written.upcastOutput(relayed.stored, subject))
+      : read.tagsOf(data)
+    return withTags(plainEvent(event as NewEvent)!, tags)
+  } catch (error) {
+    throw asRefusal(error)
   }
-  return checkedBy(schema, formOf, event as NewEvent)
+}
+
+export function refuseUnknownType(schemas: ReadonlyMap<string, TypeSchemas>, type: unknown): never {
+  const known = [...schemas.keys()].join(', ')
+  throw new ArgumentError(
+    `An event must have one of the types with a schema, ${known}; got ${describeValue(type)}`,
+  )
 }
 
 /** Like `checkedNewEvent`, with the schema of one version. */
@@ -53,6 +63,7 @@ export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent):
     given: given.data,
     output: data,
     run: schema.run,
+    assertCheckable: (isOwnInput) => schema.assertCheckable(data, isOwnInput),
   })
   // The log checks `data`, but it gets only a payload if the schema changes something.
   if (form.json !== json) checkKeptInJson('data', given.data, type)
@@ -101,9 +112,4 @@ export function storedData(event: NewEvent, subject: string): [json: string, dat
   } catch (cause) {
     throw new ArgumentError(`${subject} is not JSON: ${(cause as Error).message}`, { cause })
   }
-}
-
-export function jsonOf({ data, payload = '' }: NewEvent): string {
-  if (data !== undefined) return JSON.stringify(data)
-  return typeof payload === 'string' ? payload : decoder.decode(payload)
 }

@@ -1,6 +1,13 @@
 /** Finds the fields in which the input and the output of a schema differ, and changes fields of JSON. */
+import type { NewEvent } from '@goethe/core'
 import { isMap, isSet } from '@goethe/core/internal'
 import { isObject } from './same-output.js'
+
+declare class TextDecoder {
+  decode(bytes: Uint8Array): string
+}
+
+const decoder = new TextDecoder()
 
 type Path = readonly string[]
 
@@ -43,6 +50,11 @@ export function valueAt(data: unknown, path: Path): unknown {
     (value, key) => (isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined),
     data,
   )
+}
+
+export function jsonOf({ data, payload = '' }: NewEvent): string {
+  if (data !== undefined) return JSON.stringify(data)
+  return typeof payload === 'string' ? payload : decoder.decode(payload)
 }
 
 /** No data is empty text, as in the payload of an event. */

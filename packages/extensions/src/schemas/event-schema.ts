@@ -1,12 +1,13 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import type { OldOutput } from './old-output.js'
-import { OutputCheck } from './output-check.js'
+import { type OldOutput, OutputCheck } from './output-check.js'
+import { declarationOf } from './output-declaration.js'
+import { copyOf, fitOf, keepsShape, resultOf } from './output-fit.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
-import { type OutputMark, markOf, outputVersion, trialNoteName } from './output-mark.js'
+import { type OutputMark, markOf, outputVersion } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
-import { NewerVersionError, SchemaError } from './schema-error.js'
+import { NewerVersionError, SchemaError, asRefusal } from './schema-error.js'
 import { type Run, runOf } from './verdict.js'
 
 /**
@@ -41,7 +42,8 @@ export interface SchemaWithOutput<Schema extends StandardSchemaV1 = StandardSche
   readonly schema: Schema
   /**
    * Describes the output of `schema`, and must not transform it. A read runs it on each stored output and on what
-   * upcasts make of one, and throws SchemaError if that does not match. A schema without transforms can be its own `output`.
+   * upcasts make of one, and throws SchemaError if that does not match. An append requires it if `schema` refuses its
+   * own output or gives it another shape, as when a transform renames a field or changes its type.
    */
   readonly output: StandardSchemaV1
   /** As in `VersionedSchema`. Default: none. */
@@ -81,8 +83,8 @@ export interface TypeSchemas {
 }
 
 export function schemasOf(type: string, definition: SchemaDefinition): TypeSchemas {
-  const written = new EventSchema(type, definition)
-  const { prepared, ...declared }: Declared = isSchema(definition) ? {} : definition
+  const { prepared, ...declared }: Declared = isSchema(definition) ? {} : (definition ?? {})
+  const written = new EventSchema(type, definition, prepared !== undefined)
   if (prepared === undefined) return { written, read: written }
   const { schema, output, earlier = [], upcasts = [] } = declared
   if (output !== undefined) {
@@ -114,9 +116,10 @@ export class EventSchema {
   /** The schemas of the earlier versions, if the program has used `versions`. */
   readonly #earlier: readonly StandardSchemaV1[] | undefined
   readonly #check: OutputCheck
+  readonly #isEarlier: boolean
 
-  /** Throws ArgumentError for anything that is not a schema. */
-  constructor(type: string, definition: SchemaDefinition) {
+  /** Throws ArgumentError for anything that is not a schema. With `isEarlier`, readers get a later version. */
+  constructor(type: string, definition: SchemaDefinition, isEarlier = false) {
     const given: Declared = isSchema(definition)
       ? { schema: definition, upcasts: [] }
       : (definition ?? {})
@@ -153,7 +156,8 @@ export class EventSchema {
     this.#output = output
     this.#earlier = earlier
     this.run = runOf(schema)
-    this.#check = new OutputCheck(type, this.run)
+    this.#check = new OutputCheck(type, schema)
+    this.#isEarlier = isEarlier
     this.#tags = tags
     this.#type = type
     this.#schema = schema
@@ -174,11 +178,8 @@ export class EventSchema {
     const schema = this.#earlier?.[version - 1]
     if (schema === undefined) return undefined
     const tags = (data: unknown): readonly string[] => this.tagsOf(upcast(data))
-    return new EventSchema(this.#type, {
-      schema,
-      tags,
-      upcasts: this.#upcasts.slice(0, version - 1),
-    })
+    const upcasts = this.#upcasts.slice(0, version - 1)
+    return new EventSchema(this.#type, { schema, tags, upcasts }, true)
   }
 
   /** Functions that run the schemas of the versions after the first, as far as the program has declared them. */
@@ -207,6 +208,31 @@ export class EventSchema {
     return result.value
   }
 
+  /** Throws ArgumentError if a read could not check this output of an append, or would change it. */
+  assertCheckable(value: unknown, isOwnInput: boolean): void {
+    if (this.#output !== undefined) return this.#assertDescribed(value, this.#output)
+    if (isOwnInput || this.#isEarlier || keepsShape(fitOf(this.run, value))) return
+    throw new ArgumentError(
+      `The schema of '${this.#type}' refuses its own output or gives it another shape, so a read could not check ` +
+        `the stored event. Declare what readers get. ${declarationOf(this.#type, this.#schema['~standard'].vendor, value)}`,
+    )
+  }
+
+  #assertDescribed(value: unknown, output: StandardSchemaV1): void {
+    const subject = `In a check with 'output', the data of an event '${this.#type}'`
+    let result: unknown
+    try {
+      result = this.validate(copyOf(value), subject, output)
+    } catch (error) {
+      throw asRefusal(error)
+    }
+    const [change] = resultOf(value, result).changes
+    if (change === undefined) return
+    throw new ArgumentError(
+      `'output' of '${this.#type}' must not transform the data, but it changes ${change.name}`,
+    )
+  }
+
   /** Returns the declared tags for the output of the schema. */
   tagsOf(data: unknown): readonly string[] {
     if (this.#tags === undefined) return []
@@ -220,7 +246,7 @@ export class EventSchema {
   /** Returns the data of a stored event in its present version. Throws SchemaError if it is wrong. */
   read(event: LogEvent): unknown {
     try {
-      return this.#read(event, this.#subjectOf(event), (old) => this.#checked(old))
+      return this.#read(event, this.#subjectOf(event), true)
     } catch (error) {
       // A default or an upcast may supply data for a redacted event. Otherwise it has none.
       if (event.redacted !== undefined) return undefined
@@ -233,11 +259,15 @@ export class EventSchema {
     return this.version > 1 || this.#output !== undefined
   }
 
-  /** Throws where `read` would. It gives no warning, because each is given only once, and should name a stored event. */
-  assertReadable(event: LogEvent, subject: string): void {
-    this.#read(event, subject, (old) =>
-      this.#output === undefined ? this.#check.assertComplete(old) : this.#checked(old),
-    )
+  /** Like `read`, for an event that is not stored yet. It gives no warning, because each is given only once, and should name a stored event. */
+  tryRead(event: LogEvent, subject: string): unknown {
+    return this.#read(event, subject, false)
+  }
+
+  /** Returns the output of an event with a valid mark in the present version, without a check. */
+  upcastOutput(event: LogEvent, subject: string): unknown {
+    const mark = markOf(event)!
+    return this.upcast(outputOf(event, mark, subject), mark.version, event)
   }
 
   /** Returns the error that `read` throws if newer code has written the event. It does not run the schema. */
@@ -257,7 +287,7 @@ export class EventSchema {
     return `The ${which} '${this.#type}' of topic '${event.topic}'`
   }
 
-  #read(event: LogEvent, subject: string, checked: (old: OldOutput) => unknown): unknown {
+  #read(event: LogEvent, subject: string, mayWarn: boolean): unknown {
     const mark = markOf(event)
     const version = versionOf(event, mark)
     if (version === outputVersion(this.version)) return this.#unchanged(event, subject)
@@ -269,21 +299,19 @@ export class EventSchema {
     const present = (stored: unknown): unknown => this.upcast(stored, Number(version), event)
     if (mark !== undefined) {
       const wasOwnInput = event.metadata?.['schemaVersion'] !== outputVersion(mark.version)
-      const stored = outputOf(event, mark, subject)
-      const noted = event.metadata?.[trialNoteName]
-      const note = typeof noted === 'string' ? noted : undefined
-      return checked({ value: present(stored), stored, subject, isUpcast, wasOwnInput, note })
+      const value = present(outputOf(event, mark, subject))
+      return this.#checked({ value, subject, isUpcast, wasOwnInput }, mayWarn)
     }
     const earlier = this.#earlier?.[Number(version) - 1]
     if (earlier === undefined) return this.validate(present(event.data), subject)
     const output = this.validate(event.data, subject, earlier)
     const wasOwnInput = hasJson(output, event.data)
     const value = present(output)
-    return checked({ value, stored: output, subject, isUpcast, wasOwnInput })
+    return this.#checked({ value, subject, isUpcast, wasOwnInput }, mayWarn)
   }
 
-  #checked(old: OldOutput): unknown {
-    if (this.#output === undefined) return this.#check.checked(old)
+  #checked(old: OldOutput, mayWarn: boolean): unknown {
+    if (this.#output === undefined) return this.#check.checked(old, mayWarn)
     return this.validate(old.value, old.subject, this.#output)
   }
 

@@ -13,11 +13,10 @@ const second = first.extend({ currency: z.enum(['EUR', 'USD']) })
 const inEuros = (old: any): any => ({ ...old, currency: 'EUR' })
 
 function send(definition: SchemaDefinition, data: object, schemaVersion?: number): NewEvent {
-  const check = checkOfCallers(
-    new Map([['Paid', schemasOf('Paid', definition)]]),
-    storedOutput,
-    false,
-  )
+  const check = checkOfCallers(new Map([['Paid', schemasOf('Paid', definition)]]), storedOutput, {
+    strict: false,
+    requireVersion: false,
+  })
   return check({ type: 'Paid', data, metadata: { schemaVersion } }, 'payments') as NewEvent
 }
 
@@ -62,6 +61,8 @@ describe.each<[string, SchemaDefinition]>([
 
 test('a server takes the fields that version 1 drops on purpose, or that an upcast converts', () => {
   const secret = first.extend({ pin: z.string() }).transform(({ amount }) => ({ amount }))
-  const Paid = versions(secret).prepare(secret, ({ amount }) => ({ amount: amount * 100 }))
+  const Paid = versions(secret).prepare(secret, ({ amount }) => ({ amount: amount * 100 }), {
+    output: first,
+  })
   expect(send(Paid, { amount: 5, pin: '1772' }).payload).toBe('{"amount":5}')
 })

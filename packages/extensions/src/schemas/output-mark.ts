@@ -7,9 +7,6 @@ import type { LogEvent } from '@goethe/core'
 /** A text under a name in lower case comes back unchanged from a CloudEvent. */
 export const markName = 'schemaoutput'
 
-/** This field beside the mark tells a later schema which of its fields are new. See `noteText`. */
-export const trialNoteName = 'schemafields'
-
 export interface OutputMark {
   readonly version: number
   /** The JSON of `Kinds`. Empty for plain JSON. */
@@ -35,7 +32,7 @@ export function markOf(event: LogEvent): OutputMark | undefined {
 }
 
 /** FNV-1a over the units of UTF-16. It notices mistakes, and is no signature. */
-export function checksumOf(type: string, json: string): string {
+function checksumOf(type: string, json: string): string {
   const text = `${type}:${json}`
   let hash = 0x811c9dc5
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)

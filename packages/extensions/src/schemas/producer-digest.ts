@@ -5,8 +5,7 @@
 import type { NewEvent, Payload } from '@goethe/core'
 import { bytesOfText, contentHash, producerDigestName } from '@goethe/core/internal'
 import { withMetadata } from '../new-events.js'
-import { jsonOf } from './checked-new-event.js'
-import { dataOfJson } from './data-fields.js'
+import { dataOfJson, jsonOf } from './data-fields.js'
 import { isObject } from './same-output.js'
 
 export function withProducerDigest(

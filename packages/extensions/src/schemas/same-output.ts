@@ -24,6 +24,13 @@ export function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null
 }
 
+export function isPlain(value: unknown): value is Record<string, unknown> {
+  return (
+    isObject(value) &&
+    (Array.isArray(value) || Object.prototype.toString.call(value) === '[object Object]')
+  )
+}
+
 function contentOf(value: Record<string, unknown>): unknown {
   if (isMap(value) || isSet(value)) return [...value]
   const { toJSON } = value

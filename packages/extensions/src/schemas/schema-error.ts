@@ -12,10 +12,11 @@ export class SchemaError extends Error {
   readonly issues: readonly StandardSchemaV1.Issue[]
 
   /** `subject` says whose data it is, as the beginning of a sentence. */
-  constructor(subject: string, issues: readonly StandardSchemaV1.Issue[]) {
+  constructor(subject: string, issues: readonly StandardSchemaV1.Issue[], advice?: string) {
     const named = issues.slice(0, namedIssuesMax).map(describeIssue)
     const more = issues.length > named.length ? [`${issues.length - named.length} more`] : []
-    super(`${subject} does not match its schema: ${[...named, ...more].join('; ')}`)
+    const text = `${subject} does not match its schema: ${[...named, ...more].join('; ')}`
+    super(advice === undefined ? text : `${text}. ${advice}`)
     this.issues = issues
   }
 }

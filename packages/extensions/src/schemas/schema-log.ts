@@ -113,13 +113,14 @@ export type StrictShape<Schemas extends EventSchemas> =
 export interface SchemaOptions<Strict extends boolean = boolean> {
   /**
    * Redacted and lost events never have data, and the types make a program check `event.redacted`
-   * before it uses `data`. A query cannot name a type without a schema, even if no event declares `tags`.
+   * before it uses `data`. A query cannot name a type without a schema, even if no event declares `tags`,
+   * and a server around this log refuses an event without one of the declared types.
    * Default: false.
    */
   readonly strict?: Strict | undefined
   /**
    * True: an append stores the output of the schema, and readers get it back, with the defaults of new fields. The
-   * append rejects with ArgumentError if the output has a function or an instance of a class other than Date, Map,
+   * append rejects with ArgumentError if the event needs an `output` and has none, or if the output has a function or an instance of a class other than Date, Map,
    * Set and Uint8Array. False: an append stores the given data with its defaults, also the fields that the schema
    * strips, and each read runs the schema. Default: true.
    */

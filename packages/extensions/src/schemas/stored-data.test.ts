@@ -21,10 +21,19 @@ beforeEach(async () => {
 })
 
 /** Appends the data. Checks that two reads get the output from which the tags came, and returns what is stored. */
-async function store(schema: StandardSchemaV1, data: unknown, exact?: boolean): Promise<unknown> {
+async function store(
+  schema: StandardSchemaV1,
+  data: unknown,
+  exact?: boolean,
+  isReshaped = false,
+): Promise<unknown> {
   let output: unknown
   const tags = (seen: unknown): string[] => ((output = seen), [])
-  const log = withSchemas(stored, { A: { schema, tags } }, { exact })
+  const log = withSchemas(
+    stored,
+    { A: { schema, tags, ...(isReshaped && { output: z.any() }) } },
+    { exact },
+  )
   await log.append('a', { type: 'A', data })
   for (const _ of [1, 2])
     expect((await log.seek('a', 'end', { nearest: 'previous' }))!.data).toEqual(output)
@@ -107,8 +116,8 @@ describe.each([undefined, false])('with exact: %s', (exact) => {
       { a: 'x' },
       { a: 'x' },
     ],
-  ])('an append stores %s', async (_, schema, data, expected) => {
-    const json = await store(schema, data, exact)
+  ])('an append stores %s', async (title, schema, data, expected) => {
+    const json = await store(schema, data, exact, /computed|renamed/.test(title))
     expect(json).toEqual(exact !== false ? await outputAsJson() : expected)
     expect(warn).not.toHaveBeenCalled()
   })
@@ -264,12 +273,16 @@ describe('a field that the schema strips', () => {
       await store(
         user.transform((all) => ({ all })),
         data,
+        true,
+        true,
       ),
     ).toEqual({ all: known })
     expect(
       await store(
         user.transform(({ name, keys }) => name + keys.length),
         data,
+        true,
+        true,
       ),
     ).toBe('Ada1')
   })

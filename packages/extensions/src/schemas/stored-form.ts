@@ -11,6 +11,8 @@ export interface CheckedData {
   readonly output: unknown
   /** Runs the schema on other data. */
   readonly run: Run
+  /** Throws ArgumentError if a read could not check the output. `isOwnInput`: the schema has returned it for its JSON. */
+  readonly assertCheckable: (isOwnInput: boolean) => void
 }
 
 /** What an append stores. A field of the metadata that is undefined removes one that the program has copied. */

@@ -1,7 +1,7 @@
 /** With `exact: false`, an append stores the given data with its defaults. Readers run the schema on it. */
 import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
-import { markName, trialNoteName } from './output-mark.js'
+import { markName } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
 import { withDefaults } from './stored-defaults.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
@@ -14,7 +14,6 @@ export function storedInput(data: CheckedData): StoredForm {
     metadata: {
       schemaVersion: versionField(data.version),
       [markName]: undefined,
-      [trialNoteName]: undefined,
     },
   }
 }

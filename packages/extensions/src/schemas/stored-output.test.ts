@@ -33,7 +33,9 @@ async function lastPaid(topic = 'a'): Promise<unknown> {
 
 /** Returns what a reader gets if the schema returns this value. */
 async function throughLog(value: unknown): Promise<unknown> {
-  const log = withSchemas(stored, { A: z.null().transform(() => value) })
+  const log = withSchemas(stored, {
+    A: { schema: z.null().transform(() => value), output: z.any() },
+  })
   await log.append('a', { type: 'A', data: null })
   return (await log.seek('a', 'end', { nearest: 'previous' }))!.data
 }
@@ -51,7 +53,8 @@ test('the log stores no secret that a transform drops or masks', async () => {
     .object({ card: z.string().regex(/^\d+$/), password: z.string().transform(() => '***') })
     .transform(({ password }) => ({ password }))
   const data = { card: '4111111111111111', password: 'secret' }
-  await withSchemas(stored, { A }).append('a', { type: 'A', data })
+  const output = z.object({ password: z.string() })
+  await withSchemas(stored, { A: { schema: A, output } }).append('a', { type: 'A', data })
   expect((await last()).text()).toBe('{"password":"***"}')
   expect(JSON.stringify((await last()).metadata)).not.toMatch(/4111111111111111|secret/)
 })
@@ -91,7 +94,6 @@ test('the stored mark keeps its form', async () => {
   expect((await last()).metadata).toMatchInlineSnapshot(`
     {
       "schemaVersion": "1 (output)",
-      "schemafields": "0:",
       "schemaoutput": "1:168b0fd3:{"at":"Date"}",
     }
   `)
@@ -142,8 +144,13 @@ test('a reader that knows no mark gets a version only if the schema keeps its ou
 test('an append with exact: false removes a copied mark', async () => {
   await withSchemas(stored, { Paid }).append('a', paid)
   const { metadata } = await last()
-  await withSchemas(stored, { Paid }, inexact).append('a', { type: 'Paid', data: output, metadata })
-  expect(await lastPaid()).toEqual({ ...output, price: 20_000 })
+  await withSchemas(stored, { Paid }, inexact).append('a', {
+    type: 'Paid',
+    data: paid.data,
+    metadata,
+  })
+  expect((await last()).metadata).toEqual({})
+  expect(await lastPaid()).toEqual(output)
 })
 
 test('a mark that was copied to other data does not stop the check', async () => {

@@ -1,12 +1,9 @@
 /** By default, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
 import { ArgumentError } from '@goethe/core'
-import { absentFields } from './absent-fields.js'
-import { dataOfJson, fieldsBeyond } from './data-fields.js'
-import { kindsOfInput } from './input-kinds.js'
+import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { encodeOutput } from './output-json.js'
-import { markName, markText, outputVersion, trialNoteName } from './output-mark.js'
-import { noteText, trialOf } from './output-trial.js'
+import { markName, markText, outputVersion } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
@@ -27,12 +24,12 @@ export function storedOutput(data: CheckedData): StoredForm {
   }
   if (/null|\{\}/.test(data.json)) refuseLostValues(data)
   const { json, kinds } = encoded(data)
-  const { isOwnInput, note } = tried(data, json)
+  const isOwnInput = json === data.json || givesOutput(data, json)
+  data.assertCheckable(isOwnInput)
   const metadata = {
     // Earlier releases know no mark, and would transform the output again.
     schemaVersion: isOwnInput ? versionField(version) : outputVersion(version),
     [markName]: markText(type, json, { version, kinds }),
-    [trialNoteName]: note,
   }
   return { json, metadata }
 }
@@ -81,22 +78,7 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
   return { json, kinds }
 }
 
-/** The output is its own input if the schema gives it back for the stored JSON. */
-function tried(data: CheckedData, json: string): { isOwnInput: boolean; note: string | undefined } {
-  const { run, output } = data
-  if (json === data.json)
-    return { isOwnInput: true, note: noteText(trialOf(run, output, dataOfJson(json))) }
-  const trial = trialOf(run, output, dataOfJson(json), kindsOfInput(dataOfJson(data.json)))
-  const verdict = trial.kinds.length === 0 ? trial.verdict : run(dataOfJson(json))
-  const isOwnInput = 'output' in verdict && isSameOutput(output, verdict.output)
-  const fitting =
-    isOwnInput && trial.kinds.length > 0 ? trialOf(run, output, dataOfJson(json)) : trial
-  return { isOwnInput, note: noteText(fitting, isOwnInput && hasComputedFields(data)) }
-}
-
-function hasComputedFields({ json, output, run }: CheckedData): boolean {
-  const added = fieldsBeyond(output, dataOfJson(json))
-  if (added.length === 0) return false
-  const asked = absentFields(json, run).map(({ name }) => name)
-  return added.some(({ name }) => !asked.includes(name))
+function givesOutput({ run, output }: CheckedData, json: string): boolean {
+  const verdict = run(dataOfJson(json))
+  return 'output' in verdict && isSameOutput(output, verdict.output)
 }

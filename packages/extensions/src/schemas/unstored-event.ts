@@ -1,6 +1,6 @@
 import { LogEvent, type NewEvent } from '@goethe/core'
 import { EventAttributes, isBytes } from '@goethe/core/internal'
-import { jsonOf } from './checked-new-event.js'
+import { jsonOf } from './data-fields.js'
 
 declare class TextEncoder {
   encode(text: string): Uint8Array

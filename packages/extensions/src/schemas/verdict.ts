@@ -2,7 +2,6 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { isDate, isPromise } from '@goethe/core/internal'
 import { valueAt } from './data-fields.js'
-import { isObject } from './same-output.js'
 
 export type Path = readonly PropertyKey[]
 
@@ -17,8 +16,9 @@ export function runOf(schema: StandardSchemaV1): Run {
   return (data) => {
     try {
       const result = schema['~standard'].validate(data)
+      // The issues and paths of arktype are subclasses of Array, which `map` cannot construct.
       if (!isPromise(result))
-        return result.issues ? { issues: result.issues } : { output: result.value }
+        return result.issues ? { issues: [...result.issues] } : { output: result.value }
       // zod answers with a promise if a transform throws. Unhandled, it would end the program.
       result.catch(() => undefined)
     } catch {
@@ -33,26 +33,18 @@ export function outputIn(verdict: Verdict): unknown {
   return 'output' in verdict ? verdict.output : undefined
 }
 
-export function issuesOf(verdict: Verdict): Issue[] {
-  // The issues and paths of arktype are subclasses of Array, which `map` cannot construct.
-  return 'issues' in verdict ? [...verdict.issues] : []
-}
-
 export function pathOf({ path = [] }: Issue): Path {
   return Array.from(path, (segment) => (typeof segment === 'object' ? segment.key : segment))
 }
 
-/** True if the data lacks the field, or if it is broken. */
+export function nameOf(path: Path): string {
+  return `data${path.map((key) => (typeof key === 'number' ? '[]' : `.${String(key)}`)).join('')}`
+}
+
+/** True if the data lacks the field, or has `NaN` or an invalid date there. */
 export function isMissing(data: unknown, path: Path): boolean {
   const value = valueAt(data, path.map(String))
   return value === undefined || Number.isNaN(isDate(value) ? value.getTime() : value)
-}
-
-/** True for `undefined`, `NaN` or an invalid date in a field that exists. A misspelt name in an upcast gives these. */
-export function isBroken(data: unknown, path: Path): boolean {
-  const keys = ['data', ...path.map(String)]
-  const parent = valueAt({ data }, keys.slice(0, -1))
-  return isObject(parent) && Object.hasOwn(parent, keys.at(-1)!) && isMissing(data, path)
 }
 
 /** The standard does not tell a wrong type from a broken rule, so these are the words of zod and arktype. */

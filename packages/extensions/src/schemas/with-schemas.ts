@@ -57,8 +57,8 @@ export function withSchemas<
       throw new ArgumentError(`'${name}' must be true or false; got ${describeValue(value)}`)
   }
   const formOf = exact ? storedOutput : storedInput
-  const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
-    uncheckedKey in Object(event) ? event : checkedNewEvent(schemas, formOf, event)
+  const checkedOne = (event: Payload | NewEvent, topic = ''): Payload | NewEvent =>
+    uncheckedKey in Object(event) ? event : checkedNewEvent(schemas, formOf, event, topic)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event
     const schema = schemas.get(event.type ?? '')?.read
@@ -100,7 +100,10 @@ export function withSchemas<
   }
   const forCallers = (served: Appends): object => ({
     importFrom: refuseImport,
-    ...checkedAppends(served, checkOfCallers(schemas, formOf, requireVersion)),
+    ...checkedAppends(
+      served,
+      checkOfCallers(schemas, formOf, { strict: Boolean(strict), requireVersion }),
+    ),
   })
   return servableWrapper(log, methods, forCallers) as unknown as SchemaLog<Log, Schemas, Strict>
 }

@@ -17,6 +17,7 @@ export class RowTrial {
   readonly #onRefused: (error: RefusedRowError) => void
   /** The digests of the rows so far, by their topics and keys. */
   readonly #keys = new Map<string, number>()
+  #hasPlainRow = false
 
   /** Without a log, it only compares the keys of the input. It takes several calls to find a row, so `wantsMore` can end the search. */
   constructor(
@@ -51,7 +52,10 @@ export class RowTrial {
       }
       if (this.#keys.size < keysMax) this.#keys.set(name, digest)
     }
-    if ((event.key ?? event.attributes?.type) !== undefined) await this.#appender?.add(event, place)
+    // A server with strict schemas refuses all rows without a type, so the first one is enough.
+    const isPlain = (event.key ?? event.attributes?.type) === undefined
+    if (!isPlain || !this.#hasPlainRow) await this.#appender?.add(event, place)
+    this.#hasPlainRow ||= isPlain
     return true
   }
 

@@ -1,0 +1,44 @@
+import { EventLog } from '@goethe/core'
+import { type } from 'arktype'
+import { MemoryLevel } from 'memory-level'
+import { runInThisContext } from 'node:vm'
+import * as v from 'valibot'
+import { expect, test } from 'vitest'
+import { z } from 'zod'
+import type { SchemaDefinition } from './event-schema.js'
+import { withSchemas } from './with-schemas.js'
+
+const outputOf = (name: string) => ({
+  'full name': name,
+  at: new Date(1),
+  lines: [{ cents: 1n, isPaid: true, note: null }],
+  seen: new Set([1]),
+  byId: new Map([[1, 2]]),
+  bytes: Uint8Array.of(1),
+  none: [],
+  ...(name === 'Lotte' && { age: 19 }),
+})
+
+test.each<[string, SchemaDefinition]>([
+  ['zod', z.string().transform(outputOf)],
+  ['valibot', v.pipe(v.string(), v.transform(outputOf))],
+  ['arktype', type('string').pipe(outputOf)],
+])('the declaration in a refusal works as it is with %s', async (_, schema) => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const events = ['Werther', 'Lotte'].map((data) => ({ type: 'Joined' as const, data }))
+  const bare = withSchemas(log, { Joined: schema })
+  const refusal = String(await bare.append('a', events).catch((error: unknown) => error))
+  expect(refusal).toMatch(/^ArgumentError/)
+  expect(refusal).not.toContain('Werther')
+  expect(await log.topics()).toEqual([])
+
+  const declaration = refusal.slice(refusal.indexOf('Joined: {'))
+  const declared = runInThisContext(`(z, v, type, schema) => ({ ${declaration} })`)
+  const checked = withSchemas(log, declared(z, v, type, schema) as { Joined: SchemaDefinition })
+  await checked.append('a', events)
+  expect((await checked.read('a').toArray()).map(({ data }) => data)).toEqual(
+    events.map(({ data }) => outputOf(data)),
+  )
+  const event = await bare.seek('a', 'start')
+  expect(() => event!.data).toThrow(declaration)
+})
