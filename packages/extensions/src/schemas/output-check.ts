@@ -65,7 +65,11 @@ export class OutputCheck {
     // A transform may have computed the new fields from values that it has changed twice, or has not found.
     const hasLongerList = added.some(({ name }) => name.endsWith('[]'))
     if (changes.length > 0 || hasLongerList || (lost.length > 0 && !old.wasOwnInput))
-      throw this.#errorFor(old, added, 'the event lacks this field, and the schema changes its data')
+      throw this.#errorFor(
+        old,
+        added,
+        'the event lacks this field, and the schema changes its data',
+      )
     return setFields(copyOf(old.value), added)
   }
 

@@ -61,34 +61,34 @@ function fitOfInput(run: Run, value: unknown, input: unknown): Fit {
 }
 
 export function resultOf(value: unknown, output: unknown): Result {
-  if (isEqual(value, output)) return { output, added: [], lost: [], changes: [] }
-  const [added, lost] = [fieldsBeyond(output, value), fieldsBeyond(value, output)]
-  return { output, added, lost, changes: changesOf(value, output, 'data') }
-}
-
-/** The usual case, which needs no names of fields. */
-function isEqual(value: unknown, output: unknown): boolean {
-  if (value === output) return true
-  if (!isPlain(value) || !isPlain(output))
-    return kindOf(value) === kindOf(output) && isSameOutput(value, output)
-  return (
-    Array.isArray(value) === Array.isArray(output) &&
-    Object.keys(output).every((key) => isEqual(value[key], output[key])) &&
-    Object.keys(value).every((key) => Object.hasOwn(output, key) || value[key] === undefined)
-  )
-}
-
-function changesOf(value: unknown, output: unknown, name: string): Change[] {
-  if (value === undefined) return []
-  const kinds = [kindOf(value), kindOf(output)]
-  if (kinds[0] !== kinds[1]) return [{ name, how: kinds.includes('empty') ? 'emptied' : 'retyped' }]
-  if (!isPlain(value) || !isPlain(output))
-    return isSameOutput(value, output) ? [] : [{ name, how: 'changed' }]
-  return Object.keys(value)
-    .filter((key) => Object.hasOwn(output, key))
-    .flatMap((key) =>
-      changesOf(value[key], output[key], Array.isArray(value) ? `${name}[]` : `${name}.${key}`),
-    )
+  const changes: Change[] = []
+  const path: PropertyKey[] = []
+  let hasOtherFields = false
+  // This runs on each read, so it makes names only for what differs.
+  const compare = (one: unknown, other: unknown): void => {
+    if (one === undefined) return void (hasOtherFields ||= other !== undefined)
+    const [kind, otherKind] = [kindOf(one), kindOf(other)]
+    if (kind !== otherKind) {
+      const how = kind === 'empty' || otherKind === 'empty' ? 'emptied' : 'retyped'
+      return void changes.push({ name: nameOf(path), how })
+    }
+    if (!isPlain(one) || !isPlain(other)) {
+      if (!isSameOutput(one, other)) changes.push({ name: nameOf(path), how: 'changed' })
+      return
+    }
+    for (const key of Object.keys(one))
+      hasOtherFields ||= one[key] !== undefined && !Object.hasOwn(other, key)
+    for (const key of Object.keys(other)) {
+      const member = Object.hasOwn(one, key) ? one[key] : undefined
+      if (member === other[key]) continue
+      path.push(Array.isArray(one) ? Number(key) : key)
+      compare(member, other[key])
+      path.pop()
+    }
+  }
+  compare(value, output)
+  if (!hasOtherFields) return { output, added: [], lost: [], changes }
+  return { output, added: fieldsBeyond(output, value), lost: fieldsBeyond(value, output), changes }
 }
 
 function kindOf(value: unknown): string {
