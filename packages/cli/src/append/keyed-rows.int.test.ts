@@ -12,11 +12,11 @@ const setup = importLog()
 const { goethe, stored } = setup
 
 /** Puts the log of the test behind a server with a schema for the type Read. */
-async function serveSchema(validate: (row: any) => any): Promise<void> {
+async function serveSchema(validate: (row: any) => any, strict = false): Promise<void> {
   const log = await memoryLog()
-  const checked = withSchemas(log, {
-    Read: { '~standard': { version: 1, vendor: 'own', validate } },
-  })
+  const schema = { '~standard': { version: 1, vendor: 'own', validate } } as const
+  const output = { '~standard': { ...schema['~standard'], validate: (value: any) => ({ value }) } }
+  const checked = withSchemas(log, { Read: { schema, output } }, { strict })
   const server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
   onTestFinished(async () => {
     await server[Symbol.asyncDispose]()
@@ -109,15 +109,8 @@ test('a dry run names the rows that a schema refuses, as the import does', async
   expect(await days()).toBe('1')
 })
 
-const typed = `import --topic a ${dated} --type Read`
-
 test.for(['import --topic a', 'append a'])('%s needs a type of strict schemas', async (command) => {
-  const validate = (value: unknown) => ({ value })
-  const Read = { '~standard': { version: 1, vendor: 'own', validate } } as const
-  await using log = await memoryLog()
-  const checked = withSchemas(log, { Read }, { strict: true })
-  await using server = await serve(checked, { http: { port: 0 }, grpc: { port: 0 } })
-  place = ['--server', `goethe://127.0.0.1:${server.addresses.grpc.port}`]
+  await serveSchema((value) => ({ value }), true)
   for (const more of [' --type Raed', ' --type Raed --dry-run', '', ' --dry-run']) {
     const { code, stderr } = await goethe(`${command} ${dated}${more}`, table('1:5 2:5'))
     expect(stderr).toContain('one of the types with a schema, Read')
@@ -126,6 +119,8 @@ test.for(['import --topic a', 'append a'])('%s needs a type of strict schemas', 
   await goethe(`${command} ${dated} --type Read`, table('1:5 2:5'))
   expect(await days()).toBe('1 2')
 })
+
+const typed = `import --topic a ${dated} --type Read`
 
 test.for([
   [(row: any) => ({ wh: Number(row.wh), id: row.id, at: row.at }), 'is already', '--resume'],
