@@ -1,5 +1,5 @@
 import type { Removal } from '../api/preview-api.js'
-import type { Retention } from '../api/topic-api.js'
+import type { Retention, TrimOptions } from '../api/topic-api.js'
 import { ArgumentError } from '../errors.js'
 import { checkOptions } from './arguments.js'
 import { nameBytes } from './names.js'
@@ -9,7 +9,7 @@ import { checkRetention } from './trim-options.js'
 export function checkRemoval(topic: string, removal: Removal): Removal {
   checkOptions(removal, ['before', 'retention'])
   nameBytes('topic', topic)
-  const { before, retention } = Object(removal) as Record<string, never | undefined>
+  const { before, retention } = Object(removal) as Partial<TrimOptions & { retention: Retention }>
   if (before !== undefined && retention === undefined) return { before }
   if (before === undefined && retention)
     return { retention: checkRetention(retention) as Retention }
