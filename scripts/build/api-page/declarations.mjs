@@ -53,6 +53,7 @@ function describe(node) {
       .flatMap(({ members }) => [...members])
       // This leaves out constructors, `#private` members and symbols.
       .filter(({ name }) => name !== undefined && ts.isIdentifier(name))
+      .filter((member) => !ts.getJSDocTags(member).some(({ tagName }) => tagName.text === 'internal'))
       .map(describe),
   }
 }
