@@ -344,7 +344,7 @@ export interface EventLogApi extends RetryApi {
    * console.log(count, 'events would go, up to', latestTime)
    *
    * @throws The errors of `trim` for a wrong position or a missing topic.
-   * @throws GOETHE_INVALID_ARGUMENT for a server of release 0.14, and GOETHE_FORMAT for its schema in PostgreSQL.
+   * @throws ArgumentError for a server of release 0.14, and GOETHE_FORMAT for its schema in PostgreSQL.
    * @see {@link EventLogApi.trim}, {@link EventLogApi.setRetention}
    */
   previewRemoval(topic: string, removal: Removal): Promise<RemovalPreview>
