@@ -15,10 +15,13 @@ export { openInput, unreadable } from './bytes/input.js'
 export { lastIdOf } from './appending/last-id.js'
 export {
   RepeatedHourError,
+  goesByOrder,
   repeatedHourMeanings,
   repeatedHourRules,
 } from './times/repeated-hour.js'
 export { type InputEvent, eventToAppend } from './events/new-event.js'
+export { lineBytesMax } from './records/text-options.js'
+export { LookalikeError } from './resuming/stored-rows.js'
 export { RepeatedRowError } from './resuming/repeated-rows.js'
 export { TrimmedRowError, mayHaveBegunWith } from './resuming/trimmed-rows.js'
 export { shellWord } from './shell-word.js'

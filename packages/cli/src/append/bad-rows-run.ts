@@ -1,6 +1,6 @@
 /** Sets up --skip-bad-rows and --bad-rows-file for a command, and says how to append the corrected rows. */
 import type { EventLogApi } from '@goethe/core'
-import { type EventOptions, bytesEncoding } from '@goethe/input'
+import { type EventOptions, bytesEncoding, goesByOrder } from '@goethe/input'
 import type { Command } from 'commander'
 import { type OptionChanges, commandLinesOf } from '../arguments/command-line.js'
 import { escapeControls } from '../output/payload.js'
@@ -77,6 +77,11 @@ export async function tellBadRowFiles(
     return notes.line('To get such rows as a file that you can correct, pass --bad-rows-file FILE')
   }
   const options = command.opts<EventOptions>()
+  if (goesByOrder(options.repeatedHour)) {
+    await notes.line(
+      'The order of the bad rows alone does not show the pass of a time that the clocks show twice. Add such rows separately, with --repeated-hour earlier or later',
+    )
+  }
   for (const file of leftOut.files.files) {
     const { changes, args } = inputOf(file.path)
     await notes.lines([
@@ -88,8 +93,9 @@ export async function tellBadRowFiles(
 
 /** The file is UTF-8, and has only the rows and their header. */
 function changesFor({ table }: BadRowFile, options: EventOptions): OptionChanges {
-  const { encoding, format } = options
+  const { encoding, format, repeatedHour } = options
   return {
+    repeatedHour: goesByOrder(repeatedHour) ? undefined : repeatedHour,
     skipBadRows: undefined,
     badRowsFile: undefined,
     skipLines: table?.header === undefined ? undefined : 0,

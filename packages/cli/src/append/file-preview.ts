@@ -7,6 +7,7 @@ import {
   InputError,
   type InputEvent,
   RepeatedHourError,
+  lineBytesMax,
   mayHaveBegunWith,
   openInput,
   recordsOf,
@@ -14,6 +15,7 @@ import {
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
 import { isPipe } from './is-pipe.js'
+import { checkPayloadSize } from './refused-rows.js'
 import { TimeDirection } from './time-direction.js'
 
 interface Source {
@@ -60,27 +62,27 @@ export async function checkRepeatedHours(
   { files, parser: own, options }: Source,
   backward: ReadonlySet<string>,
 ): Promise<void> {
-  if (options.repeatedHour === 'earlier' || options.repeatedHour === 'later') return
+  const { timeZone, repeatedHour } = options
+  if (timeZone === undefined || repeatedHour === 'earlier' || repeatedHour === 'later') return
   const parser = own.forPreview()
-  const hour = parser.repeatedHour
-  if (hour === undefined) return
+  const order = parser.passOrder
   for (const file of files) {
     if (await isPipe(file)) {
-      hour.turn(false)
+      order?.turn(false)
       continue
     }
-    if (backward.has(file)) hour.turn(true)
+    if (backward.has(file)) order?.turn(true)
     await preview(shell, file, parser, options, { title: `Checking the times of ${file}` })
-    if (backward.has(file)) hour.turn(false)
+    if (backward.has(file)) order?.turn(false)
   }
-  hour.endHour()
+  order?.turn(false)
 }
 
 async function preview(
   shell: Shell,
   file: string,
   parser: EventParser,
-  options: EventOptions,
+  options: Source['options'],
   {
     title,
     add,
@@ -89,13 +91,21 @@ async function preview(
 ): Promise<void> {
   /** How many more rows are bad than good. */
   let badLead = 0
+  // Otherwise the real reading stops at the first bad row.
+  const passesBadRows = options.skipBadRows === true || Boolean(options.skip)
+  const passesLongLines = options.skipBadRows === true && parser.storesWholeRecords
+  const onBadRow = (): void => {
+    badLead++
+    parser.passOver()
+  }
   const written = {
     ...options,
     needsJson: parser.needsJson,
     namedColumn: parser.namedColumn,
     skipsLabels: true,
     recordBytesMax: parser.storesWholeRecords ? async () => eventBytesMaxDefault : undefined,
-    onBadRow: () => void badLead++,
+    onBadRow,
+    onLargeValue: passesLongLines ? onBadRow : undefined,
   }
   let progress: Progress | undefined
   try {
@@ -105,16 +115,18 @@ async function preview(
     for await (const records of recordsOf(input, written, async () => {})) {
       for (const record of records) {
         try {
+          if (passesLongLines) checkPayloadSize(record, lineBytesMax)
           const event = parser.parse(record)
           add?.(event)
           badLead--
         } catch (error) {
           if (!isForLater(error) || error.concernsAllRows) throw error
           badLead++
+          parser.passOver(record)
         }
       }
       progress?.update(input.bytesRead)
-      if (badLead > stepsMax || isDone?.()) break
+      if ((badLead > stepsMax && !passesBadRows) || isDone?.()) break
     }
   } catch (error) {
     if (!isForLater(error)) throw error

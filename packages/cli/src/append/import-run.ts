@@ -7,6 +7,7 @@ import {
   ImportPlan,
   InputError,
   type InputEvent,
+  LookalikeError,
   RepeatedRowError,
   TrimmedRowError,
   lastIdOf,
@@ -138,6 +139,14 @@ export async function runImport(
     if (count > 0 && error instanceof RepeatedRowError) {
       const advice =
         'That command skips the rows that the log had before. To append them again, also give it --add'
+      throw new InputError(error.message, { advice })
+    }
+    // --add alone would double the rows that this import has stored.
+    if (error instanceof LookalikeError && (count > 0 || options.resumeAfter !== undefined)) {
+      const other = options.resume
+        ? 'If such rows are new, remove all stored rows from the input, and pass --add in place of --resume'
+        : 'To skip only the rows that this import has stored, add both --allow-changed and --add'
+      const advice = `To skip one row for each such event, add --allow-changed to the command that continues the import. ${other}`
       throw new InputError(error.message, { advice })
     }
     throw error

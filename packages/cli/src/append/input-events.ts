@@ -84,7 +84,7 @@ export async function readEvents(
         if (backward.has(file)) await readBackwards(shell, file, reading, sink)
         else await readFile(shell, file, reading, sink, options.skip)
       }
-      source.parser.repeatedHour?.endHour()
+      await turn(reading, sink, false)
     }
     sink.leftOut?.end()
   } catch (error) {
@@ -132,7 +132,10 @@ async function readFile(
     followsRecords: reading.hasRecords,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
     onLargeValue: goesOn ? onLargeValue : undefined,
-    onBadRow: (error: InputError, row: BadRow) => passUnreadableRow(sink, error, row),
+    onBadRow: (error: InputError, row: BadRow) => {
+      passUnreadableRow(sink, error, row)
+      parser.passOver()
+    },
   }
   const follow = (event: InputEvent | undefined): void => {
     if (event?.time !== undefined) direction.add(event.time)
@@ -146,6 +149,7 @@ async function readFile(
       return event
     } catch (error) {
       passUnreadableRow(sink, error, record)
+      parser.passOver(record)
       return undefined
     }
   }
@@ -167,12 +171,11 @@ async function readFile(
           continue
         }
         const event = eventOf(record)
-        if (parser.repeatedHour?.awaitsOrder) {
+        if (parser.passOrder?.awaitsOrder) {
           if (event !== undefined) waiting.push({ event, place: record.place })
           continue
         }
-        if (waiting.length > 0)
-          for (const row of waiting.splice(0)) await passEvent(sink, row.event, row.place)
+        if (waiting.length > 0) await passWaiting(reading, sink)
         if (event === undefined) continue
         try {
           const adding = sink.add(event, record.place)
@@ -187,7 +190,7 @@ async function readFile(
       if (total === undefined && held !== undefined && held !== announced) {
         announced = held
         await shell.notes.line(
-          `${held.place} waits for a row with another time, which shows the order of the repeated hour`,
+          `${held.place} waits for a later row that shows the order of the repeated hour`,
         )
       }
     }
@@ -208,10 +211,19 @@ async function readBackwards(
   await shell.notes.line(`${file} has its newest row first, so the command begins at its end`)
   sink.onNewestFirst?.()
   const options = { ...reading.options, sort: true, newestFirst: true }
-  reading.parser.repeatedHour?.turn(true)
+  await turn(reading, sink, true)
   await readSorted(shell, { ...reading, files: [file], options }, sink)
-  reading.parser.repeatedHour?.turn(false)
   reading.hasRecords = true
+}
+
+/** Ends the rows so far for the order of the repeated hour, and says whether later ones run backwards. */
+async function turn(reading: Reading, sink: EventSink, newestFirst: boolean): Promise<void> {
+  reading.parser.passOrder?.turn(newestFirst)
+  await passWaiting(reading, sink)
+}
+
+async function passWaiting({ waiting }: Reading, sink: EventSink): Promise<void> {
+  for (const { event, place } of waiting.splice(0)) await passEvent(sink, event, place)
 }
 
 /** A time in the repeated hour depends on the rows above it, also on skipped ones. Those may be bad rows. */
@@ -220,6 +232,7 @@ function parseSkipped(parser: EventParser, record: InputRecord): InputEvent | un
     return parser.parse(record)
   } catch (error) {
     if (!(error instanceof InputError)) throw error
+    if (isOfOneRow(error)) parser.passOver(record)
     return undefined
   }
 }
@@ -228,15 +241,14 @@ async function readSorted(shell: Shell, source: Reading, sink: EventSink): Promi
   const { newestFirst, skip = 0 } = source.options
   const sorter = new EventSorter(undefined, { newestFirst })
   let progress: Progress | undefined
+  const sorting: EventSink = {
+    ...sink,
+    ...(sink.title && { title: 'Sorting' }),
+    add: (event, place) => sorter.add(event, place),
+  }
   try {
-    for (const file of source.files) {
-      await readFile(shell, file, source, {
-        ...sink,
-        ...(sink.title && { title: 'Sorting' }),
-        add: (event, place) => sorter.add(event, place),
-      })
-    }
-    source.parser.repeatedHour?.endHour()
+    for (const file of source.files) await readFile(shell, file, source, sorting)
+    await turn(source, sorting, false)
     checkLeftOut(source.options.leftOut, sink.leftOut)
     const title = sink.title ?? 'Appending'
     progress = new Progress(shell, { title, unit: 'events', total: sorter.count })

@@ -148,9 +148,26 @@ test.for([
     expect((await goethe(`${line} ${more}`, table('2:5 2:6 3:5'))).stderr).toContain(
       'may be imported',
     )
-  await goethe(`${line} --resume --allow-changed`, table('2:5 2:6 3:5'))
+  for (const more of ['--resume', '--resume --add'])
+    expect(
+      (await goethe(`${line} ${more} --allow-changed`, table('2:6 2:5 3:5'))).stderr,
+    ).toContain('cannot tell which of them is new')
+  await goethe(`${line} --resume-after 0 --allow-changed`, table('1:5 2:5 2:6 3:5'))
   await goethe(`${typed} --tag meter:b`, table('1:5'))
   expect(await days()).toBe('1 2 2 3 1')
+})
+
+test('the advice after a part of a backfill doubles no row behind a schema', async () => {
+  await serveSchema((row) => ({ value: { energy: Number(row.wh) } }))
+  await goethe(typed, table('2:0'))
+  const rows = Array.from({ length: 6000 }, (_, at) => `1:${at}`)
+  const input = table(`${rows.join(' ')} 2:7`)
+  const { stderr } = await goethe(typed, input)
+  const words = printedCommand(stderr)!
+  for (const text of [stderr, (await runGoethe(words, { input })).stderr])
+    expect(text).toMatch(/may be imported.*\n.*add both --allow-changed and --add/)
+  await runGoethe([...words, '--allow-changed', '--add'], { input })
+  expect(await stored('time')).toHaveLength(6002)
 })
 
 test('behind a schema, a row that differs in outer white space is not skipped', async () => {

@@ -95,14 +95,15 @@ describe('the repeated hour', () => {
 
   test('the error names the option with which the import continues', async () => {
     expect((await load(halfHours)).stderr).toMatch(
-      /goethe: Line 3 .*\n.*\n +--repeated-hour order .*\n.*series .*\n.*pairs .*\n.*earlier .*\n.*later .*\n.*0\.14/,
+      /goethe: Line 3 .*\n.*\n +--repeated-hour order .*\n.*series .*\n.*pairs .*\n.*earlier .*\n.*later .*\n.*0\.14.*whole hour.*hour earlier.*stopped.*hour order/,
     )
     await load(halfHours, '--resume --repeated-hour order')
     expect(await clocks()).toBe(halfHoursInUtc)
   })
 
   test.for([
-    ['order', '02:10 02:10 02:05 02:05', '00:10 00:10 01:05 01:05'],
+    ['order', '02:10 02:10 02:05 02:05 03:00', '00:10 00:10 01:05 01:05 02:00'],
+    ['order', '02:10 02:20', '00:10 00:20'],
     ['order', '02:40+02:00 02:10 02:10', '00:40 01:10 01:10'],
     ['order', '01:00 02:10 03:00', '23:00 00:10 02:00'],
     ['earlier', '03:00 01:30 02:30 02:00', '02:00 23:30 00:30 00:00'],
@@ -120,9 +121,9 @@ describe('the repeated hour', () => {
     const rows = ['a', 'b', 'a', 'b'].map((meter) => `2023-10-29 02:00,${meter}`)
     await goethe(
       `import --topic-field meter ${berlin} --repeated-hour series`,
-      table('at,meter', rows),
+      table('at,meter', [...rows, '2023-10-29 03:00,a']),
     )
-    expect(await clocks()).toBe('00:00 00:00 01:00 01:00')
+    expect(await clocks()).toBe('00:00 00:00 01:00 01:00 02:00')
   })
 
   test.for([

@@ -12,7 +12,10 @@ import { exportedRecordParser, noteOfWrittenEvent, writtenEventParser } from './
 import { InputError } from '../input-error.js'
 import { checkJsonDepth } from '../json/json-depth.js'
 import type { NamedColumn } from '../tables/named-header.js'
-import { type OrderOptions, type RepeatedHour, repeatedHourRules } from '../times/repeated-hour.js'
+import type { InputRecord } from '../records/input-record.js'
+import { lineBytesMax } from '../records/text-options.js'
+import type { PassOrder } from '../times/pass-order.js'
+import { type OrderOptions, RepeatedHourError, repeatedHourRules } from '../times/repeated-hour.js'
 import { NumberFields, type NumberOptions } from './number-fields.js'
 import { bytesEncoding } from '../bytes/utf8-text.js'
 
@@ -56,6 +59,8 @@ export class EventParser {
   readonly #fields: AttributeFields | undefined
   readonly #numbers: NumberFields | undefined
   readonly #times: FieldTimes
+  /** Reads only the topic and the time of a record. */
+  readonly #parseTime: RecordParser | undefined
   readonly #onNote: OnNote
   readonly #options: EventOptions
   readonly #context: ParserContext
@@ -120,6 +125,8 @@ export class EventParser {
       attributes,
       fields: this.#fields,
     })
+    const quiet = { onQuotedJson: () => {}, onUnnumberedTopic: () => {}, attributes: undefined }
+    this.#parseTime = recordParser({ topic, topicField, timeField, times, ...quiet })
     // With fields, the parser checks the depth itself.
     const mayBeJson =
       !hasFields(options) && options.format !== 'lines' && options.encoding !== bytesEncoding
@@ -139,9 +146,22 @@ export class EventParser {
     return new EventParser(options, { ...this.#context, onNote: async () => {} })
   }
 
-  /** Undefined without a zone. */
-  get repeatedHour(): RepeatedHour | undefined {
-    return this.#times.repeatedHour
+  /** Undefined unless the order of the rows decides what the times of the repeated hour mean. */
+  get passOrder(): PassOrder | undefined {
+    return this.#times.repeatedHour?.order
+  }
+
+  /** Takes each bad row, with its record if it has one, because it still counts for the passes of the repeated hour. */
+  passOver(record?: InputRecord): void {
+    const hour = this.#times.repeatedHour
+    if (hour?.order === undefined) return
+    const isCounted = (): boolean => record !== undefined && hour.lastPlace === record.place
+    try {
+      if (record && !isCounted() && record.payload.length <= lineBytesMax) this.#parseTime?.(record)
+    } catch (error) {
+      if (!(error instanceof InputError) || error instanceof RepeatedHourError) throw error
+    }
+    if (!isCounted() && this.#options.skipBadRows) hour.order.addGap()
   }
 
   /** Reports the local times that fell into a change of the clocks. Call it instead of `end` if the input fails. */

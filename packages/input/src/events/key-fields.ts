@@ -14,9 +14,16 @@ const roundedNumber = /^\d[.,]\d+E\+\d+$/
 /**
  * The key of one field is its text, so a program can append with the same key. Several fields make a JSON array, because
  * `a` with `b,c` must differ from `a,b` with `c`. A text that the log would refuse as a key becomes its hash.
+ * `isLater` adds a part, for a written time that the first pass of the repeated hour has too.
  */
-export function keyOf(json: JsonObject, fields: readonly string[], record: InputRecord): string {
+export function keyOf(
+  json: JsonObject,
+  fields: readonly string[],
+  record: InputRecord,
+  isLater: boolean,
+): string {
   const parts = fields.map((field) => partOf(json, field, record))
+  if (isLater) parts.push('later')
   const text = parts.length === 1 ? parts[0]! : JSON.stringify(parts)
   const fits = Buffer.byteLength(text) <= labelBytesMax && !/[\p{Cc}\p{Cs}]/u.test(text)
   return fits ? text : `sha256:${hash('sha256', JSON.stringify(parts))}`

@@ -63,6 +63,15 @@ export function recordParser(format: RecordFormat): RecordParser {
   const numbered = new NumberedColumns(paths)
   const numberedTopic = new NumberedColumns(optional === undefined ? [] : [optional])
   const topicOfText = rememberingLast(escapeTopic)
+  const hasTimeInKey =
+    keyFields?.some((field) => field === timeField) ||
+    (timeFields?.every((field) => keyFields?.includes(field)) ?? false)
+  const ownKeyOf = (json: JsonObject, record: InputRecord, ownTopic: string): string => {
+    const hour = times.repeatedHour
+    const key = keyOf(json, keyFields!, record, hasTimeInKey && hour?.lastPass === 'later')
+    hour?.checkKey(ownTopic, key, record.place)
+    return key
+  }
   return (record) => {
     const { payload, place } = record
     if ((topicField ?? timeField ?? dataField ?? fields ?? keyFields ?? numbers) === undefined) {
@@ -91,7 +100,7 @@ export function recordParser(format: RecordFormat): RecordParser {
           : Buffer.from(dataOf(withNumbers(data), dataField, record, format)),
       attributes: own === undefined ? attributes : joinedAttributes(own, attributes, place),
       time: timeField === undefined ? undefined : timeOf(json, timeField, times, record, ownTopic),
-      key: keyFields && keyOf(json, keyFields, record),
+      key: keyFields && ownKeyOf(json, record, ownTopic),
     }
   }
 }

@@ -160,7 +160,7 @@ function equalRowTest(
     if (row.time !== undefined) {
       const sequence = await rows.take(row, millisecondOf(row.time))
       if (sequence !== undefined) return !rows.isExpired(sequence)
-      const lookalike = await rows.takeLookalike(row, millisecondOf(row.time))
+      const lookalike = await rows.takeLookalike(row, millisecondOf(row.time), place)
       if (lookalike !== undefined && !allowChanged) throw lookalikeError(row, place, lookalike)
       return lookalike !== undefined
     }

@@ -37,7 +37,8 @@ export function refusingRepeats(
     if (row.time === undefined) return false
     const timeMs = millisecondOf(row.time)
     let sequence = await rows.take(row, timeMs)
-    const lookalike = sequence === undefined ? await rows.takeLookalike(row, timeMs) : undefined
+    const lookalike =
+      sequence === undefined ? await rows.takeLookalike(row, timeMs, place) : undefined
     if (lookalike !== undefined) throw lookalikeError(row, place, lookalike)
     if (isFirst) sequence ??= await findFirst(row, timeMs)
     isFirst = false

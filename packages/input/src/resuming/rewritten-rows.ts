@@ -16,6 +16,8 @@ export class RewrittenRows {
   readonly #byValues: Index<number> = new Map()
   /** The outputs of schemas by their times and types. */
   readonly #outputs: Index<string> = new Map()
+  /** The same for the outputs that a row has taken, although it may be another row. */
+  readonly #doubtful: Index<string> = new Map()
   /** The events that have been read for the rows of one time. */
   readonly #events = new Map<number, LogEvent>()
   #timeMs: number | undefined
@@ -47,7 +49,15 @@ export class RewrittenRows {
 
   /** The same, among the outputs of schemas with the time and the type of the row. */
   takeOutput(row: InputEvent, timeMs: number, test: EventTest): Promise<LogEvent | undefined> {
-    return this.#take(this.#outputs, `${timeMs} ${row.attributes?.type}`, row.topic, timeMs, test)
+    return this.#take(this.#outputs, keyOf(row, timeMs), row.topic, timeMs, test)
+  }
+
+  addDoubtful(row: InputEvent, timeMs: number, sequence: number): void {
+    addTo(this.#doubtful, keyOf(row, timeMs), sequence)
+  }
+
+  takeDoubtful(row: InputEvent, timeMs: number, test: EventTest): Promise<LogEvent | undefined> {
+    return this.#take(this.#doubtful, keyOf(row, timeMs), row.topic, timeMs, test)
   }
 
   async #take<Key>(
@@ -83,6 +93,10 @@ export class RewrittenRows {
       this.#events.set(event.sequence, event)
     return this.#events.get(sequence)
   }
+}
+
+function keyOf({ attributes }: InputEvent, timeMs: number): string {
+  return `${timeMs} ${attributes?.type}`
 }
 
 function addTo<Key>(index: Index<Key>, key: Key, sequence: number): void {

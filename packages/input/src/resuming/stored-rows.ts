@@ -72,13 +72,30 @@ export class StoredRows {
     return this.#takeFree(timeMs, (events) => events.takeByValues(row, timeMs, isLike))
   }
 
-  /** For such a row, returns a free event that cannot be told from it. */
-  async takeLookalike(row: InputEvent, timeMs: number): Promise<number | undefined> {
+  /**
+   * For such a row, returns a free event that cannot be told from it. If other rows have taken all those events, it throws,
+   * because any of the rows may be the new one. But the events after `ownAfterId` come from this input, in its order.
+   */
+  async takeLookalike(
+    row: InputEvent,
+    timeMs: number,
+    place: string,
+    ownAfterId?: bigint,
+  ): Promise<number | undefined> {
+    const same = await this.takeSameValues(row, timeMs)
+    if (same !== undefined) return same
     const isLike = (event: LogEvent): boolean => mayBeOutputOf(row, event)
-    return (
-      (await this.takeSameValues(row, timeMs)) ??
-      this.#takeFree(timeMs, (events) => events.takeOutput(row, timeMs, isLike))
-    )
+    const free = await this.#takeFree(timeMs, (events) => events.takeOutput(row, timeMs, isLike))
+    const rewritten = this.#periodAt(timeMs)?.rewritten
+    if (free !== undefined) {
+      rewritten!.addDoubtful(row, timeMs, free)
+      return free
+    }
+    const isRival = (event: LogEvent): boolean =>
+      (ownAfterId === undefined || event.id <= ownAfterId) && isLike(event)
+    const taken = await rewritten?.takeDoubtful(row, timeMs, isRival)
+    if (taken !== undefined) throw surplusError(row, place, taken.sequence)
+    return undefined
   }
 
   /** Whether retention has redacted an event that `take` has returned. Like a trimmed one, it may be another row. */
@@ -114,7 +131,7 @@ export class StoredRows {
     timeMs: number,
     next: (events: RewrittenRows) => Promise<LogEvent | undefined>,
   ): Promise<number | undefined> {
-    const { sequences, rewritten } = this.#periods?.[indexAt(this.#periods, timeMs)] ?? {}
+    const { sequences, rewritten } = this.#periodAt(timeMs) ?? {}
     if (rewritten === undefined) return undefined
     for (;;) {
       const event = await next(rewritten)
@@ -122,6 +139,10 @@ export class StoredRows {
       const sequence = takeFirst(sequences!, digestOf(timeMs, event))
       if (sequence !== undefined) return sequence
     }
+  }
+
+  #periodAt(timeMs: number): Period | undefined {
+    return this.#periods?.[indexAt(this.#periods, timeMs)]
   }
 
   async #listPeriods(): Promise<Period[]> {
@@ -174,13 +195,28 @@ export class StoredRows {
   }
 }
 
+/** An import has come to a row that the log may have in another form. */
+export class LookalikeError extends InputError {}
+
 export function lookalikeError({ topic }: InputEvent, place: string, sequence: number): InputError {
-  return new InputError(
+  return new LookalikeError(
     `${place} may be imported already: event #${sequence} of ${topic} has its time, and may be this row in the form that a schema or another --number-field has given it`,
     {
       advice:
-        'If all rows are new, pass only --add. To skip one row for each such event, pass --resume --allow-changed. ' +
+        'If no run has stored any of the rows, pass only --add. To skip one row for each such event, pass --resume --allow-changed. ' +
         'For files that overlap, keep the same --number-field, and use --key-field from the first import on',
+      concernsAllRows: true,
+    },
+  )
+}
+
+function surplusError({ topic }: InputEvent, place: string, sequence: number): InputError {
+  return new InputError(
+    `${place} and an earlier row with its time may both be event #${sequence} of ${topic}, in the form that a schema has given it, so the command cannot tell which of them is new`,
+    {
+      advice:
+        'Remove all stored rows from the input, and pass only --add. ' +
+        'If the topic has only the start of this same input, as after an interruption, pass --resume-after 0 in place of --resume',
       concernsAllRows: true,
     },
   )

@@ -162,7 +162,11 @@ export class FieldTimes {
     const zone = this.#localTimes
     if (zone === undefined) return withinRange({ value: time })
     if (time < timeMin - dayNs || time > timeEnd) return outOfRange
-    const value = isLocal ? zone.timeOf(time, topic, place) : zone.repeatedHour.follow(time, topic)
+    const isPlainDate =
+      parts !== undefined && (this.#format?.isPlainDate ?? text.length <= 'YYYY-MM-DD'.length)
+    const value = isLocal
+      ? zone.timeOf(time, topic, place, isPlainDate)
+      : zone.repeatedHour.follow(time, topic, place)
     return withinRange({ value })
   }
 

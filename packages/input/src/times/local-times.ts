@@ -38,11 +38,11 @@ export class LocalTimes {
     })
   }
 
-  /** `local` is what the clocks show, read as UTC. Both times are in nanoseconds. */
-  timeOf(local: bigint, topic: string, place: string): bigint {
+  /** `local` is what the clocks show, read as UTC. Both times are in nanoseconds. A plain date means the start of its day. */
+  timeOf(local: bigint, topic: string, place: string, isPlainDate: boolean): bigint {
     const localMs = msOfTime(local)
     const [earlier, later] = this.#offsetsMsOf(localMs).map((ms) => local - BigInt(ms) * 1_000_000n)
-    if (later === undefined) return this.repeatedHour.follow(earlier!, topic)
+    if (later === undefined || isPlainDate) return this.repeatedHour.follow(earlier!, topic, place)
     const time = this.repeatedHour.choose(earlier!, later, topic, place)
     if (this.#repeated.count++ === 0) this.#repeated.firstMs = localMs
     return time

@@ -1,5 +1,6 @@
 /** Decides which instant a time means that the clocks show twice. Only --repeated-hour can tell that. */
 import { InputError } from '../input-error.js'
+import { type OrderFault, type OrderRule, PassOrder } from './pass-order.js'
 
 /** The values of --repeated-hour. */
 export const repeatedHourRules = ['order', 'series', 'pairs', 'earlier', 'later'] as const
@@ -9,7 +10,8 @@ export type RepeatedHourRule = (typeof repeatedHourRules)[number]
 export const repeatedHourMeanings: Readonly<Record<RepeatedHourRule, string>> = {
   order: 'the first pass of the hour lasts until the time goes back; rows may share a time',
   series: 'it lasts until the time of a topic goes back or repeats, as in hourly readings',
-  pairs: 'the passes are mixed; a topic has each time twice, first for the first pass',
+  pairs:
+    'the passes are mixed; a topic has each time twice in succession, in the order of the passes',
   earlier: 'each such time is the earlier instant, before the clocks go back',
   later: 'each such time is the later instant, after the clocks have gone back',
 }
@@ -24,129 +26,115 @@ export interface OrderOptions {
 /** The options do not tell which instant a row means. That is no fault of the row, so it is never left out. */
 export class RepeatedHourError extends InputError {}
 
-const dayNs = 86_400_000_000_000n
+export function goesByOrder(rule: RepeatedHourRule | undefined): rule is OrderRule {
+  return rule !== undefined && rule !== 'earlier' && rule !== 'later'
+}
+
+const instantAdvice = 'give these times an offset, or pass --repeated-hour earlier or later'
 
 export class RepeatedHour {
+  /** Undefined unless the order of the rows decides. */
+  readonly order: PassOrder | undefined
+  /** The place of the last row with a time. */
+  lastPlace: string | undefined
+  /** What that time means, if it has two readings. */
+  lastPass: 'earlier' | 'later' | undefined
   readonly #zone: string
   readonly #rule: RepeatedHourRule | undefined
-  /** The sign of the step from a row's time to the next one. */
-  #direction: bigint
-  /** The time of the previous row. A series has one for each topic. */
-  readonly #previous = new Map<string, bigint>()
-  /** With `order`, the first row of the present repeated hour, and the first other row with its time. */
-  #start: { time: bigint; twin?: string; hasOrder: boolean } | undefined
-  /** With `pairs`, how many rows each topic has had with each time. */
-  readonly #counts = new Map<string, number>()
+  /** The pass of each topic and key in the present repeated hour. */
+  readonly #keys = new Map<string, 'earlier' | 'later'>()
   #laterCount = 0
 
-  constructor(zone: string, { repeatedHour, newestFirst }: OrderOptions) {
+  constructor(zone: string, { repeatedHour, newestFirst = false }: OrderOptions) {
     this.#zone = zone
     this.#rule = repeatedHour
-    this.#direction = newestFirst ? -1n : 1n
-  }
-
-  /** Whether several rows of this hour have had the same time, and none another one. Their instants hold only if one follows. */
-  get awaitsOrder(): boolean {
-    return this.#start?.twin !== undefined && !this.#start.hasOrder
+    if (goesByOrder(repeatedHour))
+      this.order = new PassOrder(repeatedHour, (fault, place) => this.#orderError(fault, place))
+    this.order?.turn(newestFirst)
   }
 
   /** Says what the rule has made of the times so far. */
   get outcome(): string {
-    return this.#rule === 'earlier' || this.#rule === 'later'
+    return this.order === undefined
       ? `Each means the ${this.#rule} instant`
       : `By their order, the later instant applies to ${this.#laterCount} of them`
   }
 
   /** Takes the two instants that a row can mean, and returns the right one. */
   choose(earlier: bigint, later: bigint, topic: string, place: string): bigint {
-    const rule = this.#rule
-    if (rule === 'earlier') return earlier
-    if (rule === 'later') return later
-    if (rule === undefined) throw this.#error(place, ', so it has two readings', repeatedHourRules)
-    const [first, second] = this.#direction > 0n ? [earlier, later] : [later, earlier]
-    const key = this.#keyOf(topic)
-    const previous = this.#previous.get(key)
-    const stepMin = rule === 'series' ? 1n : 0n
-    const isInOrder = (one: bigint): boolean =>
-      previous === undefined || (one - previous) * this.#direction >= stepMin
-    const readings = [first, second]
-    const time = rule === 'pairs' ? readings[this.#count(topic, first)] : readings.find(isInOrder)
-    if (time === undefined) throw this.#orderError(place)
-    this.#previous.set(key, time)
-    if (rule === 'order') this.#followOrder(time, time === second, place)
+    if (this.#rule === undefined)
+      throw this.#error(place, 'so it has two readings', adviceOn(repeatedHourRules))
+    const time =
+      this.order?.choose(earlier, later, topic, place) ?? (this.#rule === 'later' ? later : earlier)
     if (time === later) this.#laterCount++
+    this.lastPlace = place
+    this.lastPass = time === later ? 'later' : 'earlier'
     return time
   }
 
   /** Takes the time of a row that has only one reading, and returns it. */
-  follow(time: bigint, topic: string): bigint {
-    this.#previous.set(this.#keyOf(topic), time)
-    this.endHour()
+  follow(time: bigint, topic: string, place: string): bigint {
+    this.order?.follow(time, topic)
+    if (this.#keys.size > 0) this.#keys.clear()
+    this.lastPlace = place
+    this.lastPass = undefined
     return time
   }
 
-  /** Ends the rows so far, which tell nothing about later ones, and says whether those run backwards. */
-  turn(newestFirst: boolean): void {
-    this.#direction = newestFirst ? -1n : 1n
-    this.#previous.clear()
-    this.endHour()
-  }
-
-  /** Throws if the rows of the last repeated hour have had no order to go by. */
-  endHour(): void {
-    const twin = this.awaitsOrder ? this.#start!.twin : undefined
-    this.#start = undefined
-    if (twin === undefined) return
-    const fault = ', and all rows of that hour have this time, so they have no order'
-    throw this.#error(twin, fault, ['series', 'earlier', 'later'])
-  }
-
-  #followOrder(time: bigint, isSecondPass: boolean, place: string): void {
-    if (this.#start && (time - this.#start.time) * this.#direction > dayNs) this.endHour()
-    if (this.#start === undefined) this.#start = { time, hasOrder: isSecondPass }
-    else if (time === this.#start.time) this.#start.twin ??= place
-    else this.#start.hasOrder = true
-  }
-
-  /** Counts a row, and returns the number of earlier ones with its topic and time. */
-  #count(topic: string, time: bigint): number {
-    const key = `${time} ${topic}`
-    const count = this.#counts.get(key) ?? 0
-    this.#counts.set(key, count + 1)
-    return count
-  }
-
-  #keyOf(topic: string): string {
-    return this.#rule === 'series' ? topic : ''
-  }
-
-  #error(place: string, fault: string, rules: readonly RepeatedHourRule[]): RepeatedHourError {
-    const advice = [
-      'Pass the option that describes the input:',
-      ...rules.map((rule) => `  --repeated-hour ${rule.padEnd(7)}  ${repeatedHourMeanings[rule]}`),
-      'To continue or repeat an import that release 0.14 has made without the option, pass --repeated-hour earlier',
-    ]
-    return new RepeatedHourError(this.#subject(place) + fault, {
-      advice: advice.join('\n        '),
-    })
-  }
-
-  #orderError(place: string): RepeatedHourError {
-    const other =
-      this.#rule !== 'order'
-        ? 'If rows can share a time, pass --repeated-hour order, or --topic-field for several series. '
-        : ''
-    return new RepeatedHourError(
-      `${this.#subject(place)}, and neither reading is in order with the rows above it`,
-      {
-        advice:
-          `${other}If the input runs backwards, pass --newest-first, and continue with goethe import --resume instead of --skip. ` +
-          'Otherwise correct the order, give these times an offset, or pass --repeated-hour earlier or later. If stored rows were misread, use a new log',
-      },
+  /** Takes the key of the last row. Throws if the log would take that row for one of the other pass. */
+  checkKey(topic: string, key: string, place: string): void {
+    const pass = this.lastPass
+    if (pass === undefined || this.#keys.getOrInsert(`${topic}\n${key}`, pass) === pass) return
+    throw this.#error(
+      place,
+      'and the key of a row in the other pass of that hour',
+      'Also pass each field of --time-field as a --key-field. The keys of the two passes then differ',
     )
   }
 
-  #subject(place: string): string {
-    return `${place} has a time that the clocks of ${this.#zone} show twice`
+  #orderError(fault: OrderFault, place: string): RepeatedHourError {
+    const other =
+      this.#rule === 'order'
+        ? ''
+        : 'If rows can share a time, pass --repeated-hour order, or --topic-field for several series. '
+    const texts: Record<OrderFault, [fault: string, advice: string]> = {
+      disorder: [
+        'and neither reading is in order with the rows above and below it',
+        `${other}If the input runs backwards, pass --newest-first, and continue with goethe import --resume instead of --skip. ` +
+          `Otherwise correct the order, ${instantAdvice}. If stored rows were misread, use a new log`,
+      ],
+      oneTime: [
+        'and all rows of that hour have this time, so they have no order',
+        adviceOn(['series', 'earlier', 'later']),
+      ],
+      onePass: [
+        'and the rows around it do not show to which pass of that hour it belongs',
+        `If the hour continues in another file, name the oldest file first, or the newest one with --newest-first. Otherwise ${instantAdvice}`,
+      ],
+      gap: [
+        'and its pass may depend on a bad row above it, whose time or topic is unknown',
+        `Correct or remove that row, ${instantAdvice}`,
+      ],
+      direction: [
+        'and the rows do not show whether the input runs forwards',
+        `If it runs backwards, pass --newest-first. Otherwise include a row from before or after that hour, ${instantAdvice}`,
+      ],
+    }
+    return this.#error(place, ...texts[fault])
   }
+
+  #error(place: string, fault: string, advice: string): RepeatedHourError {
+    const subject = `${place} has a time that the clocks of ${this.#zone} show twice`
+    return new RepeatedHourError(`${subject}, ${fault}`, { advice })
+  }
+}
+
+function adviceOn(rules: readonly RepeatedHourRule[]): string {
+  const stopped = '. If it has stopped where the time goes back, pass --repeated-hour order'
+  return [
+    'Pass the option that describes the input:',
+    ...rules.map((rule) => `  --repeated-hour ${rule.padEnd(7)}  ${repeatedHourMeanings[rule]}`),
+    'To continue or repeat an import in which release 0.14 has stored the whole hour without the option, pass --repeated-hour earlier' +
+      (rules.includes('order') ? stopped : ''),
+  ].join('\n        ')
 }

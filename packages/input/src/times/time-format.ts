@@ -62,6 +62,8 @@ export class TimeFormat {
   readonly text: string
   /** The name or the offset of a zone that the format has as fixed text, and so does not read. */
   readonly ignoredZone: string | undefined
+  /** Whether it has no time of day. */
+  readonly isPlainDate: boolean
   readonly #pattern: RegExp
 
   /** Throws if the format cannot describe a time. */
@@ -76,6 +78,7 @@ export class TimeFormat {
       })
     }
     this.text = text
+    this.isPlainDate = !tokens.some((token) => directives[token]?.[0] === 'hour')
     const [ignored] =
       placeInFormat.exec(full) ?? zoneNameInFormat.exec(full) ?? offsetInFormat.exec(full) ?? []
     this.ignoredZone = /%z/i.test(full) ? undefined : ignored
