@@ -276,7 +276,8 @@ describe.skipIf(!hasChromium)('the console', () => {
     const inUtc = new Date(`${shown}+09:00`).toISOString().replace('.000', '')
     await page.waitForURL(({ hash }) => hash.includes(`from=${encodeURIComponent(inUtc)}`))
     await button('Trim').click()
-    await page.getByLabel('Remove events before').fill(shown)
+    const nextSecond = new Date(Date.parse(`${shown}Z`) + 1000).toISOString().slice(0, 19)
+    await page.getByLabel('Remove events before').fill(nextSecond)
     await page.getByRole('dialog').getByText(shown).waitFor()
     await open('consumers')
     await page
