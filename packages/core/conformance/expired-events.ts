@@ -118,6 +118,14 @@ function redactionTests({ test }: Suite): void {
     },
   )
 
+  test('a new age applies on a day on which another topic has had its turn', byHand, async (s) => {
+    await s.log.setRetention('other', retention)
+    for (const name of ['other', topic]) await appendAges(s, name, [0, 200])
+    assertEqual(await contentAfter(s, 1), ['0', '200'])
+    await s.log.setRetention(topic, retention)
+    assertEqual(await contentAfter(s, 0), ['0', ''])
+  })
+
   test(
     'a cursor without a hold keeps their content until it has passed them',
     byHand,

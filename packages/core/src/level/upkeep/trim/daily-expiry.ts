@@ -1,4 +1,5 @@
 /** Redacts the expired events that no trim can reach; see expired-events.ts. */
+import type { Retention } from '../../../contract/api/topic-api.js'
 import type { ExpiryProgress } from '../../../contract/format/expiry-progress.js'
 import { encodeTopicRecord } from '../../../contract/format/topic-record.js'
 import { type ExpiringTopic, redactExpired } from '../../../contract/removal/expired-events.js'
@@ -17,25 +18,37 @@ export class DailyExpiry {
   readonly #time: RetentionTime
   /** When this process has last come through all topics. */
   #doneAt: bigint | undefined
+  /** The topics that have got an age since their last visit. They do not wait for the next day. */
+  readonly #changed = new Set<string>()
 
   constructor(context: TrimContext, time: RetentionTime) {
     this.#context = context
     this.#time = time
   }
 
+  noteRetention(topic: string, retention: Retention | null): void {
+    if (retention?.ageMs === undefined) this.#changed.delete(topic)
+    else this.#changed.add(topic)
+  }
+
   /** Takes the topics with a retention. */
   async run(topics: Iterable<string>, isInterrupted: () => boolean): Promise<void> {
     const { format, lists, states } = this.#context
     const now = this.#time.now()
-    if (!format.has('times') || (this.#doneAt !== undefined && isSameDay(this.#doneAt, now))) return
-    for (const topic of topics) {
+    if (!format.has('times')) return this.#changed.clear()
+    const doneAt = this.#doneAt
+    const isDone = doneAt !== undefined && isSameDay(doneAt, now)
+    // If this run stops early, the next one visits all topics.
+    this.#doneAt = undefined
+    for (const topic of isDone ? [...this.#changed] : topics) {
       if (isInterrupted()) return
+      this.#changed.delete(topic)
       if ((await isInOrder(lists, topic).catch(unlessDamaged)) !== false) continue
       const { retention, expiry } = (await states.load(topic)).record ?? {}
       if (retention?.ageMs === undefined) continue
       await redactExpired(this.#expiring(topic, retention.ageMs, expiry), this.#time, isInterrupted)
     }
-    if (!isInterrupted()) this.#doneAt = now
+    if (!isInterrupted()) this.#doneAt = isDone ? doneAt : now
   }
 
   #expiring(topic: string, ageMs: number, progress: ExpiryProgress | undefined): ExpiringTopic {
