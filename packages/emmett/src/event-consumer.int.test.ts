@@ -2,6 +2,7 @@ import {
   type Event,
   getInMemoryDatabase,
   inMemoryProjector,
+  inMemoryReactor,
   inMemorySingleStreamProjection,
 } from '@event-driven-io/emmett'
 import type { EventLogApi, GoetheError } from '@goethe/core'
@@ -156,6 +157,25 @@ describe.each(Object.keys(logs))('a consumer on %s', (kind) => {
     })
     await store.consumer({ processors: [processor] }).start()
     expect(await database.collection('sums').findOne()).toMatchObject({ sum: 3 })
+  })
+
+  test('lets a processor in memory go on after a trim has overtaken it in a queue', async () => {
+    await log.append('mails', { type: 'Mail' })
+    await store.appendToStream<Counting>('a', [counted(1)])
+    const processor = inMemoryReactor<Counting>({
+      processorId: 'notes',
+      canHandle: ['Counted', 'Ended'],
+      stopAfter: ({ type }) => type === 'Ended',
+      async eachMessage({ type }) {
+        if (seen.push(type) > 1) return
+        for (let burst = 0; burst < 8; burst++)
+          await log.append('mails', Array(500).fill('x'.repeat(1500)))
+        await log.trim('mails', { before: 4000 })
+        await store.appendToStream<Counting>('a', [ended])
+      },
+    })
+    await store.consumer({ processors: [processor] }).start()
+    expect(seen).toEqual(['Counted', 'Ended'])
   })
 
   test('stops with the error of a handler, and begins with that event again', async () => {

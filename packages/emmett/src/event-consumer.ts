@@ -40,7 +40,8 @@ export class EventConsumer implements GoetheEventConsumer {
     this.#context = { eventStore }
     this.#subscriptions = processors.map((processor) => {
       return new EventSubscription(processor, {
-        read: (from) => log.read('*', { from, follow: true, skipTrimmed: hold === false }),
+        // Such a processor does not tell its types, so nothing shows whether it needs the events of a trimmed topic.
+        read: (from) => log.read('*', { from, follow: true, skipTrimmed: true }),
       })
     })
   }
