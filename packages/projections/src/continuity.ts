@@ -43,7 +43,7 @@ export class Continuity {
   async checkRebuild(earlier: Progress): Promise<void> {
     const { history, name, match, skipTrimmed } = this.#context
     if (skipTrimmed || earlier.lastId === 0n) return
-    const topic = await history.trimmedSource(earlier, match)
+    const topic = await history.trimmedSource(match, earlier)
     if (topic === undefined) return
     throw new GoetheError(
       'GOETHE_EVENT_NOT_FOUND',
@@ -57,7 +57,7 @@ export class Continuity {
   /** Rejects if a projection with an empty store would lack events. */
   async checkFirstBuild(): Promise<void> {
     const { history, name, match, skipTrimmed } = this.#context
-    const topic = skipTrimmed ? undefined : await history.trimmedSource({}, match)
+    const topic = skipTrimmed ? undefined : await history.trimmedSource(match)
     if (topic === undefined) return
     throw new GoetheError(
       'GOETHE_EVENT_NOT_FOUND',
@@ -108,8 +108,7 @@ export class Continuity {
       const expired = next.find(({ redacted }) => redacted?.expired)?.topic
       // A removal may have come between the check of an empty read model and its first read.
       const topic =
-        expired ??
-        (lastId === 0n && next.length > 0 ? await history.trimmedSource({}, match) : undefined)
+        expired ?? (lastId === 0n && next.length > 0 ? await history.trimmedTopic() : undefined)
       if (topic !== undefined) return { topic, isCertain: true }
     }
     // For a whole topic, sequences prove it without a request.

@@ -97,3 +97,24 @@ test('a first build rejects if a trim comes between its check and its read', asy
   const create = async (): Promise<void> => void (await log.trim('orders', { before: 2 }))
   await expect(build('orders', 1, { create })).rejects.toMatchObject(refusal)
 })
+
+test.each<[ReadTopics]>([[{ prefix: 'ord' }], ['*']])(
+  'a first build of %j with a query rejects for a trimmed source, but not for a trimmed queue',
+  async (topics) => {
+    const match = { types: ['Sold'] }
+    await log.append('order-mails', [{ type: 'Mail' }, { type: 'Mail' }])
+    await log.trim('order-mails', { before: 2 })
+    await build(topics, 1, { match })
+    expect(await tally.read()).toEqual(['1 a', '2 b'])
+    tally = levelTally(new MemoryLevel())
+    await log.trim('orders', { before: 2 })
+    await expect(build(topics, 1, { match })).rejects.toMatchObject(refusal)
+  },
+)
+
+test('a first build under a prefix describes each topic once', async () => {
+  await log.append('order-mails', 'c')
+  const describe = vi.spyOn(log, 'describe')
+  await build({ prefix: 'ord' }, 1)
+  expect(describe.mock.calls.map(([topic]) => topic)).toEqual(['order-mails', 'orders'])
+})
