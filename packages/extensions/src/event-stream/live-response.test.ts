@@ -227,3 +227,30 @@ it('goes on for a page that has all trimmed events, or that began after the trim
   expect(await stopped.text()).toContain(`id: ${firstId + 2n}\n`)
   expect(await received(requestOf(`?from=after:${firstId + 2n}`))).toEqual(['new'])
 })
+
+describe.each([
+  ['a trim', (topic: string) => log.trim(topic, { before: 'end' })],
+  ['a deletion', (topic: string) => log.deleteTopic(topic)],
+])('after %s of a whole topic', (_, remove) => {
+  it.each([
+    ['start', 'three'],
+    ['-1h', 'three'],
+    ['end', 'retry'],
+  ])('a page that opens from %s can reconnect', async (from, lastText) => {
+    await log.append('other', 'typing')
+    await remove('other')
+    const { body } = await liveResponse(log, ['orders', 'other'], requestOf(), { from })
+    let text = ''
+    for await (const chunk of body!.pipeThrough(new TextDecoderStream()))
+      if ((text += chunk).includes(lastText)) break
+    const id = text.match(/(?<=^id: )\d+/gm)!.at(-1)!
+    expect(await received(requestOf(`?from=after:${id}`), { from })).toEqual(['new'])
+  })
+
+  it('a page that has missed its events reloads, also if the topic has new ones', async () => {
+    await remove('orders')
+    await log.append('orders', 'new')
+    const response = await liveResponse(log, 'orders', requestOf(`?from=after:${firstId}`))
+    expect(await response.text()).toContain('event: reload')
+  })
+})

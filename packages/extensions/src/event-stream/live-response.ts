@@ -20,11 +20,13 @@ import {
   isTimePosition,
   logOrderKey,
   lostTopic,
+  pointOfText,
 } from '@goethe/core/internal'
 import { type LiveRequest, checkRequest, isKnownHttp1, resumeIdOf } from './live-request.js'
 import {
   type EventBatches,
   type EventStreamOptions,
+  type StreamMessages,
   defaultHeartbeatMs,
   streamOf,
 } from './to-event-stream.js'
@@ -48,7 +50,7 @@ export interface LiveOptions extends Pick<EventStreamOptions, 'heartbeatMs'> {
 }
 
 /** Any event log, also a client or a log with schemas. */
-export interface LiveLog extends Pick<BasicLogApi, 'topics' | 'describe'> {
+export interface LiveLog extends Pick<BasicLogApi, 'topics' | 'history'> {
   seek(topics: ReadTopics, position: 'end'): Promise<{ readonly id: bigint } | undefined>
   read(topics: ReadTopics, options: ReadOptions): EventBatches
 }
@@ -79,7 +81,7 @@ const idleRetryMs = 10_000
  * `Last-Event-ID`, or else in the query `from=after:ID`, and has status 400 if that is invalid. Its first message has
  * the type `position`, and gives the page an id before any event arrives. A page that has missed an event before
  * the option `from`, which arrived more than an hour ago, gets only a message of the type `reload`. Without `match` and `since`,
- * so does a page that has missed events which a trim or retention has removed.
+ * so does a page that has missed events which a trim, retention or the deletion of a topic has removed.
  */
 export async function liveResponse(
   log: LiveLog,
@@ -112,10 +114,11 @@ export async function liveResponse(
     // With a filter, nothing tells whether the page would have got a removed event.
     const needsAll = match === undefined && since === undefined
     let after = resumeId ?? (await idBefore(log, topics, from))
-    if (needsAll && resumeId === undefined) after = await idBehindTrims(log, topics, after)
-    // Firefox ignores an id without data. The type keeps this message from `onmessage`.
-    position = `id: ${after}\nevent: position\ndata: "${after}"\n`
+    const isNew = needsAll && resumeId === undefined
+    if (isNew) after = await idBehindLosses(log, topics, after)
+    position = positionMessage(after)
     if (signal?.aborted !== true) {
+      const afterBatch = isNew && from !== 'end' ? await stepBehindLosses(log, topics) : undefined
       const isLimited = resumeId !== undefined && from !== 'start'
       const rest = { from: { after }, since, match, signal }
       const missed = isLimited && (await missedOldEvents(log, topics, rest, from))
@@ -129,7 +132,10 @@ export async function liveResponse(
           ? withoutLoss(log, topics, after, events)
           : events
       const head = `${position}retry: ${retryMs}\n\n`
-      return new Response(streamOf(head, checked, heartbeatMs, lossMessage), { headers })
+      return new Response(
+        streamOf(head, checked, heartbeatMs, { afterLoss: lossMessage, afterBatch }),
+        { headers },
+      )
     }
   } catch (error) {
     if (signal?.aborted !== true || !isGoetheError(error, 'GOETHE_CLOSED')) throw error
@@ -173,17 +179,38 @@ async function idBefore(log: LiveLog, topics: ReadTopics, from: Start): Promise<
   return time > now && time > lastId ? time - 1n : lastId
 }
 
-/** Moves the start of a new page behind the events that are gone, so that it does not seem to have missed them. */
-async function idBehindTrims(log: LiveLog, topics: ReadTopics, start: bigint): Promise<bigint> {
-  for (let after = start; ;) {
-    const topic = await lostTopic(log, topics, { trimmedAfter: after })
-    if (topic === undefined) return after
-    const { last } = await log.describe(topic)
-    const nextId = await firstIdOf(log.read(topics, { from: { after }, limit: 1 }))
-    if (nextId !== undefined) return nextId - 1n
-    if (last.id <= after) return after
-    after = last.id
-  }
+/** Firefox ignores an id without data. The type keeps this message from `onmessage`. */
+function positionMessage(id: bigint): string {
+  return `id: ${id}\nevent: position\ndata: "${id}"\n`
+}
+
+async function hasLost(log: LiveLog, topics: ReadTopics, after: bigint): Promise<boolean> {
+  // A deletion begins as a trim, so this order misses none that is in flight.
+  const topic =
+    (await lostTopic(log, topics, { trimmedAfter: after })) ??
+    (await lostTopic(log, topics, { deletedAfter: after }))
+  return topic !== undefined
+}
+
+/** Moves a position of a new page behind the events that are gone, so that it does not seem to have missed them. */
+async function idBehindLosses(log: LiveLog, topics: ReadTopics, after: bigint): Promise<bigint> {
+  if (!(await hasLost(log, topics, after))) return after
+  const lastId = pointOfText((await log.history()).point)?.lastId ?? after
+  const nextId = await firstIdOf(log.read(topics, { from: { after }, limit: 1 }))
+  if (nextId !== undefined) return nextId - 1n
+  return lastId > after ? lastId : after
+}
+
+/** Events that were gone when a page opened may follow the last stored one. The page gets a position behind them with that event. */
+async function stepBehindLosses(
+  log: LiveLog,
+  topics: ReadTopics,
+): Promise<StreamMessages['afterBatch']> {
+  const last = await log.seek(topics, 'end')
+  if (last === undefined) return undefined
+  const behind = await idBehindLosses(log, topics, last.id)
+  if (behind === last.id) return undefined
+  return (lastId) => (lastId === last.id ? `${positionMessage(behind)}\n` : '')
 }
 
 /**
@@ -198,9 +225,8 @@ function withoutLoss(
 ): EventBatches {
   const all = events.batches()
   const check = async (): Promise<void> => {
-    const topic = await lostTopic(log, topics, { trimmedAfter: after })
-    if (topic !== undefined)
-      throw new GoetheError('GOETHE_EVENT_NOT_FOUND', `Topic '${topic}' has lost events`)
+    if (await hasLost(log, topics, after))
+      throw new GoetheError('GOETHE_EVENT_NOT_FOUND', 'The page has missed removed events')
   }
   let isChecked = false
   const batches: ReturnType<EventBatches['batches']> = {

@@ -38,12 +38,19 @@ export function toEventStream(
   return streamOf(beginsAfter === undefined ? '' : `id: ${beginsAfter}\n\n`, events, heartbeatMs)
 }
 
-/** Sends `head` at once, and then the events. If these reject because some were removed, it ends with `afterLoss`. */
+export interface StreamMessages {
+  /** Ends the stream if its events reject because some were removed. */
+  readonly afterLoss?: string
+  /** Follows each batch. It gets the id of the batch's last event. */
+  readonly afterBatch?: ((lastId: bigint | undefined) => string) | undefined
+}
+
+/** Sends `head` at once, and then the events. */
 export function streamOf(
   head: string,
   events: EventBatches,
   heartbeatMs = defaultHeartbeatMs,
-  afterLoss?: string,
+  { afterLoss, afterBatch }: StreamMessages = {},
 ): ReadableStream<LogEvent['payload']> {
   const batches = events.batches()
   const encoder = new TextEncoder()
@@ -62,7 +69,10 @@ export function streamOf(
       })
       if (result.done === true) controller.close()
       else if (result.value === undefined) controller.enqueue(encoder.encode(heartbeat))
-      else controller.enqueue(encoder.encode(result.value.map(textOf).join('')))
+      else {
+        const end = afterBatch?.(result.value.at(-1)?.id) ?? ''
+        controller.enqueue(encoder.encode(result.value.map(textOf).join('') + end))
+      }
     },
     async cancel() {
       // A generator would return only after its next batch or heartbeat.
