@@ -70,6 +70,20 @@ export function preventedEventTests({ group, test }: Suite): void {
         assertEqual((await keysOf(log)).sort(), ['again-2', 'once-2'])
         await assertSound(log)
       })
+
+      test(`${removal} keeps an event whose condition finds one in another topic`, async ({
+        log,
+      }) => {
+        await log.append('order-payments', paid(1))
+        await log.append('orders', paid(2))
+        const selectors = { list: ['order-payments', 'orders'], prefix: { prefix: 'ord' } }
+        for (const [key, topics] of Object.entries(selectors)) {
+          const unless = { in: topics, match: isPaid(1) }
+          await log.schedule('mails', 'x', { key, everyMs: delayMs, unless })
+        }
+        await remove(log)
+        assertEqual((await keysOf(log)).sort(), ['list', 'prefix'])
+      })
     }
 
     test('a recurring event stays while the event that it finds does', async ({ log }) => {

@@ -52,7 +52,12 @@ begin
           end) collate "C" = labels.tag
           and (jsonb_exists(search->'topics', of_topic) or starts_with(of_topic, search->>'prefix'))
         offset 0) w
-    where goethe.conflict(w.search, greatest(w.after, after_id), through_id) is not null);
+    where goethe.conflict(w.search, greatest(w.after, after_id), through_id) is not null
+      -- The range also has events of the condition's other topics, and those stay.
+      and goethe.conflict(
+        (w.search - 'prefix') || jsonb_build_object('topics', array[of_topic]),
+        greatest(w.after, after_id),
+        through_id) is not null);
 end $$;
 
 -- Searches for a step that ends at `through_id`, before the log's lock. Returns the { events } that
