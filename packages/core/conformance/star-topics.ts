@@ -80,6 +80,26 @@ export function starTopicTests({ group, test }: Suite): void {
       }
     })
 
+    test(
+      'lets closing finish the appends that wait for its check',
+      { needs: ['inProcess'] },
+      async ({ log }) => {
+        await log.append('five*', 'x')
+        const earlier = [
+          log.append('users', 'x', { unless: { in: 'five*', match } }),
+          log.append('users', 'x'),
+          log.append('users', 'x', { unless: { in: ['five*', 'hotels'], match } }),
+        ]
+        const closing = log.close()
+        await assertRejects('GOETHE_CLOSED', log.append('users', 'late'))
+        assertEqual(
+          (await Promise.all(earlier)).map(({ firstSequence }) => firstSequence),
+          [1, 2, 3],
+        )
+        await closing
+      },
+    )
+
     test('may be missing in the condition of a topic that has a star too', async ({ log }) => {
       await log.append('state/fives', 'x')
       await log.append('five*', 'x', { unless: { in: 'state/five*', match } })

@@ -36,6 +36,11 @@ export class StarConditions {
     return patterns.length > 0 || this.#last !== undefined ? patterns : undefined
   }
 
+  /** Calls `close` once the appends that wait now have begun. It comes before the appends that are called later. */
+  closeInTurn(close: () => Promise<void>): Promise<void> {
+    return this.#last?.then(close) ?? close()
+  }
+
   async inTurn<Result>(
     patterns: readonly ReadTopics[],
     append: () => Promise<Result>,
