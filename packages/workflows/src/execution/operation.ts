@@ -22,6 +22,8 @@ export interface Scope {
   readonly replay: Replay
   /** Stops the run, without an error that its function could catch. */
   readonly stop: Replay['stop']
+  /** Holds the run with this reason once it can do nothing else. A worker then tries the operation again and again. */
+  readonly hold: (reason: string) => void
   readonly signal: AbortSignal
   /** Tells the consumer that the run does not hang. */
   readonly keepAlive: () => void
@@ -35,5 +37,7 @@ export interface Settings {
   readonly decisions: DecisionQueues
   readonly failingUndos: FailingUndos
   readonly watch: readonly string[]
+  /** The option of `work`. */
+  readonly skipTrimmed?: boolean
   readonly onError: (error: unknown) => void
 }

@@ -1,9 +1,12 @@
 /** A worker executes nothing of a run that its code does not fit. In a rolling update or a rollback, another worker has the right code. */
+import { clockOf } from '@goethe/core/internal'
 import { stoppage } from '../errors.js'
+import type { Blocked } from '../execution/execution.js'
 import type { Settings } from '../execution/operation.js'
 import type { Misfit } from '../execution/replay/misfit.js'
 import type { RunWriter } from '../execution/run-writer.js'
 import { stopped, verdict } from '../journal/changes.js'
+import type { RunState } from '../journal/run-state.js'
 import { format } from '../journal/stored-form.js'
 import { heldMsMax } from '../limits.js'
 import { heldDelayMsMax, heldDelayMsMin, unknownRunDelayMs } from '../tuning.js'
@@ -15,15 +18,11 @@ export async function hold(
   { onError }: Settings,
 ): Promise<number | undefined> {
   await writer.write(() => verdict(writer.state, message))
-  const { id, started, held } = writer.state
-  const { first, last } = held!
-  if (first === last)
-    onError(
-      new Error(`Run '${id}' of the workflow '${started!.data!.workflow}' is held. ${message}`),
-    )
+  const { first, last } = writer.state.held!
+  if (first === last) onError(heldError(writer.state, message))
   // Only the id of a write tells the time of the log.
   const heldMs = Number(last.id / 1_000_000n - first.id / 1_000_000n)
-  if (heldMs < heldMsMax) return Math.min(Math.max(heldMs, heldDelayMsMin), heldDelayMsMax)
+  if (heldMs < heldMsMax) return delayAfter(heldMs)
   await writer.write(stopped(writer.state, stoppage(message, 'misfit')))
   return undefined
 }
@@ -38,7 +37,29 @@ export async function holdForLack(writer: RunWriter, lack: string): Promise<numb
   return unknownRunDelayMs
 }
 
-/** Call it once a worker has code for the run. If that code does not fit, a new hold begins. */
+/** Notes once that a retention blocks the run, and returns the delay of the wake-up. As with a lack, such a run never stops. */
+export async function holdForRetention(
+  writer: RunWriter,
+  { message }: Blocked,
+  { onError }: Settings,
+): Promise<number> {
+  if (writer.state.held?.message !== message) {
+    await writer.write(() => verdict(writer.state, message, true))
+    onError(heldError(writer.state, message))
+  }
+  const heldNs = clockOf(writer.journal.log).now() - writer.state.held!.last.id
+  return delayAfter(Number(heldNs / 1_000_000n))
+}
+
+/** Call it after an execution that no retention has blocked. If the code does not fit, a new hold begins. */
 export async function endHoldForLack(writer: RunWriter): Promise<void> {
   if (writer.state.held?.isLacking) await writer.write(() => verdict(writer.state))
+}
+
+function heldError({ id, started }: RunState, message: string): Error {
+  return new Error(`Run '${id}' of the workflow '${started!.data!.workflow}' is held. ${message}`)
+}
+
+function delayAfter(heldMs: number): number {
+  return Math.min(Math.max(heldMs, heldDelayMsMin), heldDelayMsMax)
 }

@@ -5,12 +5,11 @@ import {
   checkBoolean,
   checkNumber,
   checkOptions,
-  completenessOf,
   describeValue,
-  literally,
   nameBytes,
 } from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
+import { checkWatched } from '../execution/watched-topics.js'
 import { type Journal, executorName } from '../journal/journal.js'
 import { wakeUpTypes, runIdOf } from '../journal/stored-form.js'
 import type { Results } from '../runs/results.js'
@@ -38,8 +37,9 @@ export interface WorkerParts {
 export async function startWorker(parts: WorkerParts, options: WorkOptions = {}): Promise<Worker> {
   const { journal, settings, results } = parts
   const { concurrency, triggers } = checkWork(options)
-  if (!checkBoolean('skipTrimmed', options.skipTrimmed))
-    await Promise.all(settings.watch.map((topic) => checkWatched(journal, topic)))
+  const skipTrimmed = checkBoolean('skipTrimmed', options.skipTrimmed)
+  if (!skipTrimmed)
+    await Promise.all(settings.watch.map((topic) => checkWatched(journal.log, topic)))
   const firstId = await prepareJournal(parts)
   const starters = await Promise.all(
     triggers.map((trigger) => prepareTrigger(parts, trigger, concurrency)),
@@ -48,7 +48,12 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
   const routers = await Promise.all(
     settings.watch.map((topic) => routerOf(journal, topic, firstId)),
   )
-  const executor = new Executor(journal, settings, results, options.handlerTimeoutMs)
+  const executor = new Executor(
+    journal,
+    { ...settings, skipTrimmed },
+    results,
+    options.handlerTimeoutMs,
+  )
   const members = [
     executing(parts, executor, { ...options, concurrency }),
     ...routers,
@@ -76,16 +81,6 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
     close,
     [Symbol.asyncDispose]: () => close(),
   }
-}
-
-/** A wait also finds the events from before it. An age can be longer than any run, but a burst reaches a size at once. */
-async function checkWatched({ log }: Journal, topic: string): Promise<void> {
-  const { removals } = await log.history({ of: literally(topic) })
-  if (completenessOf(removals)?.retention !== 'size') return
-  throw new ArgumentError(
-    `The watched topic '${topic}' has a retention by 'count' or 'bytes', which may remove an event before a run waits for ` +
-      "it. Keep its events by an 'ageMs' that is longer than your runs, or pass 'skipTrimmed: true' to work()",
-  )
 }
 
 /** Returns the id of the journal's first event. No wait is older. */

@@ -99,6 +99,62 @@ export function testOperations(open: OpenLog): void {
     expect(await flows.result('r')).toEqual([{ type: 'Held' }])
   })
 
+  test('a retention holds the run of a decision until it is lifted, and repeats no step', async () => {
+    const { log, deploy, errors, typesIn } = await setUp(open)
+    const tags = ['seat:1']
+    const isFree = { match: { tags }, initial: () => true, evolve: () => false }
+    let charges = 0
+    const { flows, pass } = await deploy({
+      book: (run) =>
+        Promise.all([
+          run.decide('hold', 'seats', isFree, () => ({ type: 'Held', tags })),
+          run.step('charge', () => ++charges),
+        ]),
+    })
+    await log.setRetention('seats', { ageMs: 3650 * day })
+    await flows.start('book', 'r')
+    await pass(minute)
+    const { length } = await typesIn('workflows')
+    for (const ms of [30 * minute, 2 * minute]) await pass(ms)
+    expect(await typesIn('workflows')).toHaveLength(length)
+    expect((await flows.list({ held: true })).runs).toMatchObject([
+      { state: 'running', heldBecause: expect.stringContaining("topic 'seats', whose retention") },
+    ])
+    expect(errors.splice(0)).toHaveLength(1)
+    await log.setRetention('seats', null)
+    await pass(2 * minute)
+    expect(await flows.result('r')).toEqual([[{ type: 'Held', tags }], 1])
+  })
+
+  test('a count that is set later holds the waits that may have lost their event', async () => {
+    const { log, deploy, errors } = await setUp(open)
+    const query = { tags: ['order:17'] }
+    const { flows, pass } = await deploy({
+      timed: (run) => run.waitFor('paid', query, { timeoutMs: minute }),
+      raced: (run) => Promise.race([run.waitFor('paid', query), run.sleep('late', minute)]),
+      endless: (run) => run.waitFor('paid', query),
+      later: (run, after: bigint) => run.waitFor('paid', query, { timeoutMs: minute, after }),
+    })
+    const { firstId } = await log.append('payments', [paid(17), paid(18)])
+    await pass(0)
+    await log.setRetention('payments', { count: 1 })
+    await log.trim('payments', { before: 2 })
+    for (const name of ['timed', 'raced', 'endless']) await flows.start(name, name)
+    await flows.start('later', 'later', firstId)
+    for (const ms of [minute, 2 * minute]) await pass(ms)
+    expect(await flows.result('later')).toBeNull()
+    expect(await flows.counts({ held: true })).toMatchObject({ running: 3 })
+    expect(errors.splice(0).map(String)).toEqual(Array(3).fill(expect.stringContaining("'count'")))
+    await flows.cancel('raced')
+    await pass(2 * minute)
+    expect(await flows.describe('raced')).toMatchObject({ state: 'cancelled' })
+    await log.setRetention('payments', null)
+    await pass(2 * minute)
+    expect(await flows.result('timed')).toBeNull()
+    expect(await flows.describe('endless')).toMatchObject({ state: 'waiting' })
+    expect(await flows.counts({ held: true })).toMatchObject({ running: 0 })
+  })
+
   test('a worker refuses to watch a topic with a count, unless it has skipTrimmed', async () => {
     const { log } = await setUp(open)
     const flows = workflows(log, {}, { watch: ['payments'] })

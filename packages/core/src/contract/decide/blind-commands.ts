@@ -16,10 +16,16 @@ interface CheckedLog extends DecisionLog, Partial<SchemaHooks> {
 }
 
 const refusals = new WeakSet<object>()
+const refusedRetentions = new WeakSet<object>()
 
-/** True for the errors of this file. The program must change, so they are no outcome of its command. */
+/** True for the errors of this file. The program or a retention must change, so they are no outcome of a command. */
 export function isBlindCommand(error: unknown): error is Error {
   return refusals.has(error as object)
+}
+
+/** True for the one of those errors that ends when somebody lifts a retention. */
+export function isRefusedRetention(error: unknown): boolean {
+  return refusedRetentions.has(error as object)
 }
 
 /** The error for a state that lacks the first events of one of these topics. */
@@ -34,12 +40,12 @@ export function trimmedHistory(topics: readonly string[]): GoetheError {
 
 /** The error for a state with a query, if one of these topics has a retention. */
 export function limitedHistory(topics: readonly string[]): ArgumentError {
-  return refusal(
-    new ArgumentError(
-      `This state reads topic '${topics.join("' or '")}', whose retention would make it forget old events. Remove the ` +
-        "retention, or pass 'skipTrimmed: true' if the state needs only recent events",
-    ),
+  const error = new ArgumentError(
+    `This state reads topic '${topics.join("' or '")}', whose retention would make it forget old events. Remove the ` +
+      "retention, or pass 'skipTrimmed: true' if the state needs only recent events",
   )
+  refusedRetentions.add(error)
+  return refusal(error)
 }
 
 /** Those of the topics on which this program has set a retention. */
