@@ -3,6 +3,7 @@ import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { assertArgumentError, assertEqual } from './assert.js'
+import { giveUp } from './give-up.js'
 import { work } from './mailer-releases.js'
 import type { Suite } from './suite.js'
 import { iterate, nextOf } from './support.js'
@@ -43,6 +44,16 @@ function cases({ test }: Suite): void {
       assertEqual(await trim('a/1'), 1)
     })
   }
+
+  test('takes its failed jobs along from a prefix', async ({ log }) => {
+    for (const topic of ['a/1', 'a/2']) await log.append(topic, 'bad')
+    await giveUp(log, { prefix: 'a/' }, 2)
+    await drain(log, 'a/1')
+    assertEqual(
+      (await log.cursors()).map(({ failed }) => failed),
+      [1, 1],
+    )
+  })
 
   test('has no second open worker of that name on one log object', async ({ log }) => {
     await log.append('a/1', ['x', 'y'])

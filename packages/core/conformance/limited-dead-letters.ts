@@ -3,6 +3,7 @@ import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { DeadLetterAction } from '../src/contract/api/dead-letter-api.js'
 import { dateOf } from '../src/contract/clock.js'
+import { decide } from '../src/contract/decide/decide.js'
 import { expireTopics } from '../src/contract/expiry/expire-topics.js'
 import { assertEqual, assertRejects } from './assert.js'
 import { giveUp } from './give-up.js'
@@ -148,29 +149,101 @@ function finishedTests({ test }: Suite): void {
 }
 
 function otherEventTests({ test }: Suite): void {
-  for (const name of ['a retention', 'a trim by time']) {
-    test(`go in ${name} with the old events before them`, { needs }, async (subject) => {
-      const { log, clock } = subject
-      await failJobs(log, ['first'])
-      await log.append(letters, 'note')
-      await log.append('other', 'named')
-      await giveUp(log, 'other', 1, 'mailer', { deadLetter: letters })
-      await failJobs(log, ['behind'])
-      clock.advance(40 * dayMs)
-      await failJobs(log, ['young'])
-      await limits[name]!(subject, dayMs)
-      assertEqual(await textsIn(log, letters), ['young'])
-    })
-  }
+  test('go behind the other events, which have their own age', { needs }, async (subject) => {
+    const { log, clock } = subject
+    await failJobs(log, ['first'])
+    await log.append(letters, 'note')
+    await log.append('other', 'named')
+    await giveUp(log, 'other', 1, 'mailer', { deadLetter: letters })
+    await failJobs(log, ['behind'])
+    clock.advance(40 * dayMs)
+    await failJobs(log, ['young'])
+    await limits['a trim by time']!(subject, dayMs)
+    assertEqual(await textsIn(log, letters), ['note', 'named', 'behind', 'young'])
+    await limits['a retention']!(subject, dayMs)
+    assertEqual(await textsIn(log, letters), ['young'])
+  })
 
-  test("differ from those in a topic that 'deadLetter' names", { needs }, async (subject) => {
+  test('take no event along from a topic that does not follow', { needs }, async (subject) => {
     const { log, clock } = subject
     await log.setRetention('s/1', { ageMs: dayMs })
-    await failJobs(log, ['kept'], { deadLetter: letters })
-    await settle(log, 0, 'discard')
+    await log.append(letters, 'own', { keepRecords: true })
+    await failJobs(log, ['behind'], { hold: false })
     clock.advance(40 * dayMs)
     await limits['a retention']!(subject, dayMs)
-    assertEqual([await textsIn(log, 's/1'), await textsIn(log, letters)], [[], ['kept']])
+    assertEqual(await textsIn(log, letters), ['own', 'behind'])
+  })
+
+  test("are the same if 'deadLetter' names their topic", { needs }, async (subject) => {
+    const { log, inProcess } = subject
+    await log.setRetention('s/1', { count: 1 })
+    await failJobs(log, ['discarded', 'open'], { deadLetter: letters })
+    await settle(log, 0, 'discard')
+    await inProcess.enforceRetention()
+    assertEqual(await textsIn(log, letters), ['open'])
+  })
+
+  test('have a topic whose marks nobody takes for a retention', async ({ log }) => {
+    await log.append('s/1', { type: 'Mail', payload: 'bad' })
+    await giveUp(log, 's/1', 1)
+    assertEqual((await log.describe(letters)).retention, null)
+    const rule = { match: { types: ['Mail'] }, initial: () => 0, evolve: (sum: number) => sum + 1 }
+    await decide(log, letters, rule, () => [{ type: 'Mail', data: 1 }])
+    assertEqual((await log.describe(letters)).count, 2)
+    await log.setRetention(letters, { ageMs: dayMs })
+    assertEqual((await log.describe(letters)).retention, { ageMs: dayMs })
+  })
+
+  test(
+    'keep a retention of their own that equals that of their topic',
+    { needs },
+    async (subject) => {
+      const { log, clock, inProcess } = subject
+      await log.setRetention('s/1', { ageMs: 30 * dayMs, count: 1 })
+      await log.setRetention(letters, { ageMs: 30 * dayMs })
+      await failJobs(log, ['discarded', 'open'])
+      await settle(log, 0, 'discard')
+      for (const left of [['discarded', 'open'], []]) {
+        clock.advance(20 * dayMs)
+        await inProcess.enforceRetention()
+        assertEqual(await textsIn(log, letters), left)
+      }
+    },
+  )
+
+  test(
+    'go after an import once they are finished, and are held until then',
+    { needs },
+    async (subject) => {
+      const { log, clock, inProcess } = subject
+      const origin = { topic: 's/1', id: '1', sequence: 1, consumer: 'mailer', attempts: 1 }
+      const metadata = { deadLetter: { ...origin, isDefault: true } } as const
+      const imported = ['discarded', 'open'].map((payload) => ({ payload, metadata }))
+      await log.append('s/1', 'original')
+      await work(log, 's/1')
+      await log.append(letters, imported, { keepRecords: true })
+      await settle(log, 0, 'discard')
+      await inProcess.enforceRetention()
+      assertEqual(await textsIn(log, letters), ['open'])
+      clock.advance(3 * dayMs)
+      await limits['a retention']!(subject, dayMs)
+      assertEqual(await textsIn(log, letters), ['open'])
+    },
+  )
+
+  test('expire beside a held letter of another topic', { needs }, async ({ log, clock }) => {
+    const prefix = { prefix: 's/' }
+    await log.setRetention(letters, null)
+    for (const topic of ['s/1', 's/2']) await log.append(topic, 'bad')
+    await giveUp(log, prefix, 2, 'mailer', { hold: true })
+    await settle(log, 0, 'discard')
+    clock.advance(40 * dayMs)
+    const result = await expireTopics(log, 's/', { ageMs: dayMs, clock })
+    assertEqual(result, { events: 3, topics: 0, held: 1 })
+    assertEqual(
+      [await textsIn(log, letters), await textsIn(log, 's/2/dead-letters')],
+      [[], ['bad']],
+    )
   })
 
   test('expire after an import of their events', { needs }, async (subject) => {

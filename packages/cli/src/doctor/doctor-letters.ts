@@ -1,6 +1,6 @@
-/** Names the topics that a program has called `TOPIC/dead-letters`, because no prefix selects their events. */
-import type { EventLogApi } from '@goethe/core'
-import { type Finding, originOf, warning } from '@goethe/core/internal'
+/** Names the `TOPIC/dead-letters` with events that no prefix selects, or that keep default dead letters for ever. */
+import { type EventLogApi, type LogEvent, isGoetheError } from '@goethe/core'
+import { type Finding, boundedHoldMs, originOf, warning } from '@goethe/core/internal'
 import { letterTopics } from '../consume/dead-letters.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 
@@ -10,27 +10,74 @@ const namedTopicsMax = 20
 const sampleEvents = 100
 
 export async function letterFindings(log: EventLogApi): Promise<Finding[]> {
-  const found: string[] = []
-  for (const topic of await letterTopics(log, '')) {
-    if (await ifAllowed(hasOtherEvents(log, topic))) found.push(topic)
-    if (found.length > namedTopicsMax) break
+  const topics = await letterTopics(log, '')
+  const mixed = await namesOf(topics, (topic) => hasOtherEvents(log, topic))
+  const blocked = await namesOf(topics, (topic) => isBlocked(log, topic))
+  const findings: Finding[] = []
+  if (mixed !== '') {
+    findings.push(
+      warning(
+        'dead letters',
+        `These topics have events that are no dead letters: ${mixed}. ` +
+          "No prefix and no '*' selects them, and they have the permissions of the topic before '/dead-letters'.",
+        'Read them by name, and give them a retention of their own, or move the events to another topic.',
+      ),
+    )
   }
-  if (found.length === 0) return []
-  const more = found.length > namedTopicsMax ? ' and more' : ''
-  return [
-    warning(
-      'dead letters',
-      `These topics have events that are no dead letters: ${found.slice(0, namedTopicsMax).join(', ')}${more}. ` +
-        "No prefix and no '*' selects them, and they have the permissions of the topic before '/dead-letters'.",
-      'Read them by name, and give them a retention of their own, or move the events to another topic.',
-    ),
-  ]
+  if (blocked !== '') {
+    findings.push(
+      warning(
+        'dead letters',
+        `These topics keep dead letters whose originals are gone: ${blocked}. ` +
+          'Each begins with an event that does not expire, such as a dead letter of release 0.14.',
+        'Remove those first events with goethe trim once you no longer need them, or give the topic a retention of its own.',
+      ),
+    )
+  }
+  return findings
+}
+
+async function namesOf(
+  topics: readonly string[],
+  test: (topic: string) => Promise<boolean>,
+): Promise<string> {
+  const found: string[] = []
+  for (const topic of topics) {
+    if (!(await ifAllowed(test(topic)))) continue
+    if (found.length === namedTopicsMax) return `${found.join(', ')} and more`
+    found.push(topic)
+  }
+  return found.join(', ')
+}
+
+/** Whether the first event is no default letter, has outlasted the age of its source and a hold, and keeps a letter without an original. */
+async function isBlocked(log: EventLogApi, topic: string): Promise<boolean> {
+  const [first] = await log.read(topic, { limit: 1 }).toArray()
+  if (first === undefined || originOf(first)?.isDefault) return false
+  if ((await log.describe(topic)).retention !== null) return false
+  const letter = await someEvent(log, topic, (event) => originOf(event)?.isDefault === true)
+  if (letter === undefined) return false
+  const origin = originOf(letter)!
+  const source = await log.describe(origin.topic).catch((error: unknown) => {
+    if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) throw error
+    return undefined
+  })
+  if (source?.first !== undefined && source.first.id <= BigInt(origin.id)) return false
+  return Date.now() - first.time.getTime() > (source?.retention?.ageMs ?? 0) + boundedHoldMs
 }
 
 async function hasOtherEvents(log: EventLogApi, topic: string): Promise<boolean> {
+  return (await someEvent(log, topic, (event) => originOf(event) === undefined)) !== undefined
+}
+
+async function someEvent(
+  log: EventLogApi,
+  topic: string,
+  test: (event: LogEvent) => boolean,
+): Promise<LogEvent | undefined> {
   for (const reverse of [false, true]) {
     for await (const event of log.read(topic, { reverse, limit: sampleEvents }))
-      if (originOf(event) === undefined) return true
+      if (test(event)) return event
   }
-  return false
+  return undefined
 }

@@ -17,7 +17,7 @@ create function goethe.is_incomplete(unless jsonb) returns boolean language plpg
 begin
   if unless->'untrimmed' is not null then return goethe.trimmed_topic(unless) is not null; end if;
   for n in 0 .. coalesce(jsonb_array_length(unless->'unlimited'), 0) - 1 loop
-    if goethe.retention_of(unless->'unlimited'->>n) is not null then return true; end if;
+    if goethe.has_limit(goethe.retention_of(unless->'unlimited'->>n)) then return true; end if;
   end loop;
   return false;
 end $$;

@@ -22,24 +22,19 @@ $$;
 
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless
 -- that is gone. The rest comes from the event's row. The caller holds the log's lock, and sets a
--- mark afterwards.
+-- mark afterwards. A topic that a letter with { isDefault } creates follows its source.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint)
 returns void language plpgsql as $$
 declare
   e goethe.stored_events;
   stored record;
   source text := split_part(letter->>'originTopics', E'\t', 1);
-  is_default boolean := jsonb_exists(letter, 'isDefault');
   is_first boolean := not exists (select from goethe.topics where topic = letter->>'topic');
 begin
   select * into e
   from goethe.stored_events
   where id = event_id;
   if not found then return; end if;
-  -- A copied retention would remove this letter despite its hold.
-  if is_default and goethe.retention_of(letter->>'topic') is not null then
-    perform goethe.mark_following_letters(source, letter->>'topic');
-  end if;
   -- An event is [type, tags, metadata, offset, length, origin topics, origin ids]. The hidden tags
   -- sort before ' ', and stay behind.
   stored := goethe.store_now(
@@ -57,8 +52,7 @@ begin
   -- The last column is `is_settled`.
   insert into goethe.letters
   values (letter->>'topic', stored.id, stored.sequence, c.consumer, c.topics, source, false);
-  -- A worker of release 0.14 expects its default letters to follow their topic.
-  if is_first and is_default and not goethe.is_default_letter(letter->>'metadata') then
+  if is_first and jsonb_exists(letter, 'isDefault') then
     update goethe.topics
     set retention = goethe.orphan_mark()
     where topic = letter->>'topic' and retention is null;

@@ -36,7 +36,7 @@ begin
     for t in select * from goethe.topics where retention is not null loop
       before_ms := now_ms - (t.retention->>'ageMs')::bigint + 1;
       continue when (before_ms > earliest_ms) is not true;
-      continue when not goethe.topic_has_times(t.topic);
+      continue when not goethe.topic_has_times(t.topic) or goethe.is_following(t);
       perform
       from goethe.find_by_time(jsonb_build_object('topics', array[t.topic]),
         earliest_ms * 18446744073709551616, before_ms * 18446744073709551616, mark, 1, true);

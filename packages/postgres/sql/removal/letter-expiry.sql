@@ -4,9 +4,9 @@
 -- No letter goes before its original. Then a finished one goes at once. An open one has the hold of
 -- its consumer, and goes only for the age of its original or for the limit of bytes.
 --
--- An event without `isDefault`, such as a letter of release 0.14, goes only for its own age or for
--- the limit of bytes. Unless `follows_source` holds, it also waits for a default letter behind it,
--- because a program may keep its own events there.
+-- An event without `isDefault`, such as a letter of release 0.14, goes only if `follows_source`
+-- holds, and only for its own age or for the limit of bytes. An imported letter has no known
+-- original, so its own age and id count.
 
 -- The `deadLetter` in the metadata of an event. The error may have text that jsonb refuses.
 create function goethe.origin_of(metadata text) returns jsonb language sql stable as $$
@@ -14,13 +14,15 @@ create function goethe.origin_of(metadata text) returns jsonb language sql stabl
     regexp_replace(metadata, '\\u(0000|[dD][89a-fA-F]..)', '\\ufffd', 'g'), 'UTF8'))->'deadLetter'
 $$;
 
-create function goethe.is_default_letter(metadata text) returns boolean language sql stable as $$
-  select coalesce(goethe.origin_of(metadata)->'isDefault' = 'true', false)
-$$;
-
 -- See `followingMark` and `followsSource` in core.
 create function goethe.orphan_mark() returns jsonb language sql immutable as $$
   select '{"count": 9007199254740990}'::jsonb
+$$;
+
+-- Whether a retention has more than a mark; see `withoutMark` in core.
+create function goethe.has_limit(retention jsonb) returns boolean language sql immutable as $$
+  select coalesce(
+    retention - 'count' <> '{}' or retention->'count' < goethe.orphan_mark()->'count', false)
 $$;
 
 create function goethe.letter_retention(source jsonb) returns jsonb language sql stable as $$
@@ -44,15 +46,33 @@ begin
   perform goethe.mark_following_letters(letters, letters || '/dead-letters');
   update goethe.topics
   set retention = goethe.orphan_mark(), held_by = '', due_at = 0
-  where topic = letters
-    and goethe.follows_source(t.retention, goethe.retention_of(source))
-    and coalesce(
-      (select not goethe.is_default_letter(e.metadata)
-       from goethe.stored_events e
-       where e.topic = any (array[letters]) and e.id > t.trimmed_id
-       order by e.topic, e.id
-       limit 1),
-      t.retention is not null);
+  where topic = letters and goethe.follows_source(t.retention, goethe.retention_of(source));
+end $$;
+
+-- The topic of which a `TOPIC/dead-letters` is a part. See `letterTopicOf` in core for the sources
+-- that only its first letter tells. Null if it has no events.
+create function goethe.source_of_letters(t goethe.topics) returns text
+language plpgsql stable as $$
+declare
+  source text;
+begin
+  select origin_topics[1] into source
+  from goethe.stored_events
+  where topic = any (array[t.topic]) and id > t.trimmed_id
+  order by topic, id
+  limit 1;
+  if not found then return null; end if;
+  if octet_length(source) > 242 or t.topic = '_' || source || '/dead-letters' then
+    return source;
+  end if;
+  return left(t.topic, -13);
+end $$;
+
+-- True for a topic in which only the expiry of letters removes events, whatever its retention says.
+create function goethe.is_following(t goethe.topics) returns boolean language plpgsql stable as $$
+begin
+  if right(t.topic, 13) <> '/dead-letters' then return false; end if;
+  return goethe.follows_source(t.retention, goethe.retention_of(goethe.source_of_letters(t)));
 end $$;
 
 -- Whether a dead letter is neither retried, discarded nor redacted. An imported one has no row in
@@ -64,9 +84,8 @@ language sql stable as $$
       select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled)
 $$;
 
--- Whether a consumer holds its open dead letter. Bounded holds keep only those of the events after
--- `bound_id`.
-create function goethe.holds_letter(e goethe.stored_events, bound_id bigint)
+-- Whether a consumer holds its open dead letter. Bounded holds keep only one that `is_young`.
+create function goethe.holds_letter(e goethe.stored_events, is_young boolean)
 returns boolean language plpgsql stable as $$
 declare
   origin jsonb := goethe.origin_of(e.metadata);
@@ -74,7 +93,7 @@ declare
   owner goethe.cursors := goethe.owner_of(
     origin->>'consumer', coalesce(origin->>'consumerTopics', source), source);
 begin
-  return coalesce(owner.hold or (owner.bounded_hold and e.origin_ids[1] > bound_id), false);
+  return coalesce(owner.hold or (owner.bounded_hold and is_young), false);
 end $$;
 
 -- A consumer that has yet to handle a retried dead letter in a topic, or that holds an open one.
@@ -89,7 +108,7 @@ begin
        and e.id > goethe.gone_through(of_topic)
        and e.origin_topics is not null
        and goethe.is_open_letter(e)
-       and goethe.holds_letter(e, bound_id)
+       and goethe.holds_letter(e, e.origin_ids[1] > bound_id)
      order by e.topic, e.id
      limit 1));
 end $$;
@@ -131,7 +150,6 @@ declare
   count int := 0;
   e goethe.stored_events;
   is_letter boolean;
-  is_default boolean;
   is_deleted boolean;
   is_part boolean;
   is_beyond_bytes boolean;
@@ -150,29 +168,29 @@ begin
       and e.origin_ids[1] > greatest(source.trimmed_id, planned_id);
     bytes_left := bytes_left - greatest(octet_length(e.payload), 1);
     is_beyond_bytes := coalesce(bytes_left >= (request->>'letterBytes')::bigint, false);
-    is_default := is_letter and goethe.is_default_letter(e.metadata);
     -- A deletion redacts its letters. Other letters without an original have come through an import.
-    is_part := is_letter and case when is_deleted then goethe.is_redacted(e) else is_default end;
+    is_part := is_letter and (
+      coalesce(goethe.origin_of(e.metadata)->'isDefault' = 'true', false)
+      or (is_deleted and goethe.is_redacted(e)));
+    -- A trim of the source removes only letters. Only a run of retention has { holdBoundId }.
+    exit when not (
+      is_part or (is_followed and (is_letter or jsonb_exists(request, 'holdBoundId'))));
     is_expired := is_beyond_bytes or case
-      when is_part
+      when is_part and not is_deleted
         then goethe.is_too_old(e.origin_ids[1], goethe.origin_of(e.metadata)->>'time', request)
       else goethe.is_too_old(
         e.id, goethe.text_of_time(nullif(goethe.time_of(e.id, e.tags), e.id)), request)
     end;
     if is_letter and goethe.is_open_letter(e) then
       exit when not is_expired or goethe.holds_letter(
-        e, case when is_beyond_bytes then e.origin_ids[1] else bound_id end);
+        e,
+        not is_beyond_bytes and case when is_deleted then e.id else e.origin_ids[1] end > bound_id);
     else
       exit when not (is_expired or is_part);
     end if;
     count := count + 1;
-    -- Only a run of retention has { holdBoundId }.
-    if is_part or is_default
-      or (is_followed and (is_letter or jsonb_exists(request, 'holdBoundId')))
-    then
-      through := e.id;
-      exit when count >= count_max;
-    end if;
+    through := e.id;
+    exit when count >= count_max;
   end loop;
   return through;
 end $$;
@@ -209,16 +227,8 @@ begin
     limit 1;
     after := t.topic;
     exit when not found;
-    select origin_topics[1] into source
-    from goethe.stored_events
-    where topic = any (array[t.topic]) and id > t.trimmed_id
-    order by topic, id
-    limit 1;
-    continue when not found;
-    -- See `letterTopicOf` in core for the sources that the name does not tell.
-    if (octet_length(source) > 242 or after = '_' || source || '/dead-letters') is not true then
-      source := left(after, -13);
-    end if;
+    source := goethe.source_of_letters(t);
+    continue when source is null;
     limits := goethe.limits_of(source);
     continue when t.trimmed_id = goethe.last_expired_letter(
       t,

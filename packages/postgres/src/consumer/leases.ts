@@ -9,7 +9,6 @@ import {
   isOwedLastAttempt,
   isRedacted,
   letterTopicOf,
-  originOf,
   originalOf,
   retryDelayMs,
   storedAttributes,
@@ -46,8 +45,6 @@ export interface Settlement {
   readonly stack?: string | undefined
   /** The topic of a burial. */
   readonly deadLetter?: string | undefined
-  /** Only for a burial in the default topic; see `store_letter`. */
-  readonly isDefault?: true | undefined
   /** Gets the error if the log has not stored it. */
   readonly onEnd?: ((error: GoetheError | undefined) => void) | undefined
 }
@@ -107,7 +104,7 @@ export function settlementOf(
       attempts,
       error,
       stack: action.stack,
-      ...letterTopicFor(context, lease),
+      deadLetter: letterTopicFor(context, lease),
     }
   return { lease, action: 'return', attempts, error, delayMs }
 }
@@ -123,24 +120,20 @@ export function burialOf(context: ConsumerContext, lease: Lease): Settlement | u
   const burial = { lease, action: 'bury', attempts: Math.max(attempt - 1, 1) } as const
   if (match !== undefined && !isMatch(match, stored.attributes)) {
     // A replayed dead letter returns to its topic, also if the consumer's attempts are endless.
-    const topic = isReplay
-      ? { deadLetter: stored.topic, isDefault: originOf(stored)?.isDefault }
-      : letterTopicFor(context, lease)
-    return { ...burial, error: unwantedEventText, ...topic }
+    const deadLetter = isReplay ? stored.topic : letterTopicFor(context, lease)
+    return { ...burial, error: unwantedEventText, deadLetter }
   }
   if (attempt <= maxAttempts) return undefined
   if (isOwedLastAttempt(attempt, settings))
     return { lease, action: 'return', attempts: maxAttempts - 1, delayMs: 0 }
-  return { ...burial, error: lastError, ...letterTopicFor(context, lease) }
+  return { ...burial, error: lastError, deadLetter: letterTopicFor(context, lease) }
 }
 
 function letterTopicFor(
   { settings: { deadLetter } }: ConsumerContext,
   { stored, isReplay }: Lease,
-): Pick<Settlement, 'deadLetter' | 'isDefault'> {
-  if (deadLetter !== undefined) return { deadLetter }
-  const source = (isReplay && originalOf(stored)) || stored
-  return { deadLetter: letterTopicOf(source.topic), isDefault: true }
+): string {
+  return deadLetter ?? letterTopicOf(((isReplay && originalOf(stored)) || stored).topic)
 }
 
 /** The same burial for the event as a redaction has left it. The error may quote what is gone. */
@@ -149,11 +142,11 @@ export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
 }
 
 export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): SettlementRow {
-  const { lease, action, attempts, delayMs, error, stack, deadLetter, isDefault } = settlement
+  const { lease, action, attempts, delayMs, error, stack, deadLetter } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
-  const givenUp = { ...name, attempts, isDefault, error, stack }
-  const { attributes } = deadLetterPart(eventOf(lease), deadLetter, givenUp)
+  const givenUp = { ...name, attempts, error, stack }
+  const { attributes, isDefaultLetter } = deadLetterPart(eventOf(lease), deadLetter, givenUp)
   const [, , metadata, , , originTopics, originIds] = rowOf(attributes![0], 0, 0)
   const isWhole = !isRedacted(lease.stored.attributes)
   return {
@@ -164,7 +157,7 @@ export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlemen
       originTopics,
       originIds,
       isWhole,
-      isDefault,
+      isDefault: isDefaultLetter,
       keepsTime: true,
     },
   }

@@ -1,6 +1,11 @@
 import { manualClock } from '@goethe/core/testing'
 import { describe, test } from 'vitest'
-import { assertEarlierLettersStay, restored } from '../../../core/tests-support/earlier-letters.js'
+import {
+  assertCopyIsNotApplied,
+  assertEarlierLettersStay,
+  assertLettersFollowAfterRollback,
+  restored,
+} from '../../../core/tests-support/earlier-letters.js'
 import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
 import { releasedSchemaSql } from '../../tests-support/released-schema.js'
 import { useBareDatabase } from '../../tests-support/test-database.js'
@@ -18,6 +23,30 @@ describe.skipIf(!hasReleasedEngine)('the dead letters of the last release', () =
       await upgradeSchema(database.pool, { schema })
       return openPostgresLog(database.pool, options)
     })
+  })
+
+  test('are held despite a copied retention', async () => {
+    const [schema, clock] = [database.newSchema(), manualClock()]
+    await database.pool.query(releasedSchemaSql(schema))
+    const options = { schema, clock, createSchema: false, retentionIntervalMs: 1e12 }
+    await using old = await released.openPostgresLog(database.pool, options)
+    await assertCopyIsNotApplied(old, clock, async () => {
+      await upgradeSchema(database.pool, { schema })
+      return openPostgresLog(database.pool, options)
+    })
+  })
+
+  test('follow their topic after a rollback', async () => {
+    const options = {
+      schema: database.newSchema(),
+      clock: manualClock(),
+      retentionIntervalMs: 1e12,
+    }
+    await assertLettersFollowAfterRollback(
+      () => released.openPostgresLog(database.pool, { createSchema: false, ...options }),
+      options.clock,
+      () => openPostgresLog(database.pool, options),
+    )
   })
 
   test('go no sooner after a restore', async () => {

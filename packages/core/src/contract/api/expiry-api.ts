@@ -12,7 +12,9 @@ export type ExpiryLog = Pick<BasicLogApi, 'topics' | 'describe' | 'trim'> &
     read(
       topics: ReadTopics,
       options?: ReadOptions,
-    ): AsyncIterable<Pick<LogEvent, 'id' | 'topic' | 'payload'>>
+    ): AsyncIterable<
+      Pick<LogEvent, 'id' | 'topic' | 'payload'> & Partial<Pick<LogEvent, 'metadata' | 'redacted'>>
+    >
   }
 
 /** Options of `expireTopics`. */

@@ -7,6 +7,7 @@ import type { AppendPart } from '../append/append-part.js'
 import { originsOf } from '../format/dead-letter-origin.js'
 import { carriedMs } from '../format/time-tags.js'
 import { errorCausesMax, errorStackMax, errorTextMax, letterOriginsMax } from '../limits.js'
+import { letterTopicOf } from './letter-topic.js'
 
 /** What a consumer knows about an event that it gives up. */
 interface GivenUp {
@@ -14,8 +15,6 @@ interface GivenUp {
   /** The name of the consumer's topics. */
   topics: string
   attempts: number
-  /** True without the option `deadLetter`. */
-  isDefault?: boolean | undefined
   error: string | undefined
   /** The letter keeps it only together with `error`. */
   stack?: string | undefined
@@ -30,7 +29,8 @@ export function noAckText(timeoutMs: number): string {
 
 /** The append that sets an event aside, with its type, its tags and its metadata. */
 export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): AppendPart {
-  const { consumer, topics, attempts, isDefault, error, stack } = given
+  const { consumer, topics, attempts, error, stack } = given
+  const isDefault = topic === letterTopicOf(event.topic) || undefined
   const { deadLetter: before, ...metadata } = event.metadata ?? {}
   const origin: DeadLetterOrigin = {
     topic: event.topic,
@@ -52,6 +52,7 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
     expect: undefined,
     producer: undefined,
     time: undefined,
+    isDefaultLetter: isDefault,
   }
 }
 

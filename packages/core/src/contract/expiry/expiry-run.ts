@@ -3,11 +3,12 @@
  * read is slow in a backlog that a hold keeps, and among large events. So after each page with few new topics, the
  * run also visits some topics by name. Either search finds all of them, and the run ends with the faster one.
  */
-import { isLetterTopic, sourceOf } from '../arguments/letter-names.js'
+import { isLetterTopic } from '../arguments/letter-names.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { ExpireResult, ExpiryLog } from '../api/expiry-api.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
 import { isOwnTopic } from '../format/own-records.js'
+import { firstHeldLetter } from './held-letters.js'
 import { topicPages, topicsOfOldEvents } from './topic-searches.js'
 
 /** So many trims share their writes, and still end long before the deadline of a client. */
@@ -94,29 +95,22 @@ export class ExpiryRun {
   }
 
   async #expire(topic: string): Promise<void> {
-    const { deleteEmpty } = this.#settings
-    const before = isLetterTopic(topic) ? await this.#endOfLetters(topic) : this.#settings.before
+    const { deleteEmpty, before, holdBound } = this.#settings
     const { first, last } = await this.#log.describe(topic)
     // The trim comes first, because only a trim tells consumers of the unfinished events that they lose.
     if (first !== undefined && first.id < before) {
-      const trimmed = await this.#log.trim(topic, { before })
+      const heldId = isLetterTopic(topic)
+        ? await firstHeldLetter(this.#log, topic, before, holdBound)
+        : undefined
+      const trimmed = await this.#log.trim(topic, { before: heldId ?? before })
       this.#result.events += trimmed.count
-      if (trimmed.heldBy !== undefined) {
+      if ((heldId ?? trimmed.heldBy) !== undefined) {
         this.#result.held++
         return
       }
     }
     if (deleteEmpty && last.id < before && (await this.#delete(topic, last.id)))
       this.#result.topics++
-  }
-
-  /** A trim of a dead-letter topic discards its letters, so it must end before those that their consumers hold. */
-  async #endOfLetters(topic: string): Promise<bigint> {
-    const { before, holdBound } = this.#settings
-    const cursors = (await this.#log.cursors?.({ topic: sourceOf(topic) })) ?? []
-    const failing = cursors.filter(({ failed = 0 }) => failed > 0)
-    if (failing.some(({ hold }) => hold)) return 0n
-    return failing.some(({ boundedHold }) => boundedHold) && holdBound < before ? holdBound : before
   }
 
   /** Resolves with false if the topic has a new event, a hold or a scheduled event. */

@@ -8,6 +8,7 @@
  */
 import type { Retention } from '../api/topic-api.js'
 import type { CheckedConflict } from '../append/append-part.js'
+import { withoutMark } from '../consumer/letter-topic.js'
 import { type CheckedTopics, readsTopic } from '../arguments/position.js'
 import { GoetheError } from '../errors.js'
 
@@ -39,8 +40,9 @@ export function completenessOf(removals: string | undefined): Completeness | und
 export function kindOfRetentions(
   retentions: readonly (Retention | null | undefined)[],
 ): Completeness['retention'] {
-  if (retentions.some((one) => (one?.count ?? one?.bytes) !== undefined)) return 'size'
-  return retentions.some((one) => one?.ageMs !== undefined) ? 'age' : 'none'
+  const limits = retentions.map((one) => withoutMark(one ?? null))
+  if (limits.some((one) => (one?.count ?? one?.bytes) !== undefined)) return 'size'
+  return limits.some((one) => one?.ageMs !== undefined) ? 'age' : 'none'
 }
 
 /** The topics that a command names. A prefix may also cover topics that its rule does not need, such as a queue. */

@@ -1,19 +1,18 @@
 /** Finds the topics whose trims may leave a state or a read model incomplete. */
 import type { BasicLogApi } from '../api/api.js'
-import { isLetterTopic } from '../arguments/letter-names.js'
 import { onlyMarksPlace } from '../cursor/place-markers.js'
 import { isOwnTopic } from '../format/own-records.js'
 
 const pageSize = 100
 
-/** The trimmed topics with a prefix. It leaves out those of the server, and the dead letters that a server of release 0.14 lists. */
+/** The trimmed topics with a prefix. It leaves out those of the server. */
 export async function* trimmedTopics(
   log: Pick<BasicLogApi, 'topics'>,
   prefix: string,
 ): AsyncGenerator<string, void, undefined> {
   for (let after: string | undefined; ;) {
     const page = await log.topics({ prefix, trimmedAfter: 0n, after, limit: pageSize })
-    yield* page.filter((topic) => !isOwnTopic(topic) && !isLetterTopic(topic))
+    yield* page.filter((topic) => !isOwnTopic(topic))
     if (page.length < pageSize) return
     after = page.at(-1)
   }

@@ -15,9 +15,11 @@ export async function ownerOf(
   const { topic, consumer } = origin
   const name = topicsOf(origin)
   const selector = { type: 'topic', topic } as const
-  // The dead letters of a prefix may come from so many topics that a read for each would take long.
-  const hasPrefix = (await sameNameCursors.one(name, consumer))?.topics.selector.type === 'prefix'
-  const all = await (hasPrefix
+  // The dead letters of a prefix may come from so many topics that a read for each would take long. An heir would have marked it.
+  const own = await sameNameCursors.one(name, consumer)
+  const hasWholePrefix =
+    own?.topics.selector.type === 'prefix' && own.record.inherited === undefined
+  const all = await (hasWholePrefix
     ? sameNameCursors.overSeveral(selector, consumer)
     : sameNameCursors.all(selector, consumer))
   const current = all.filter((one) => !all.some((other) => hasInherited(other, one)))

@@ -11,6 +11,7 @@ import { redactStored } from '../erasure/redact-block.js'
 import type { TrimContext } from '../trim-context.js'
 import { firstUnpassed } from '../trim-holds.js'
 import { unlessDamaged } from './aged-events.js'
+import { isFollowing } from './following-letters.js'
 import { dropPrevented } from './prevented-events.js'
 
 export class DailyExpiry {
@@ -45,7 +46,7 @@ export class DailyExpiry {
       this.#changed.delete(topic)
       if ((await isInOrder(lists, topic).catch(unlessDamaged)) !== false) continue
       const { retention, expiry } = (await states.load(topic)).record ?? {}
-      if (retention?.ageMs === undefined) continue
+      if (retention?.ageMs === undefined || (await isFollowing(this.#context, topic))) continue
       await redactExpired(this.#expiring(topic, retention.ageMs, expiry), this.#time, isInterrupted)
     }
     if (!isInterrupted()) this.#doneAt = isDone ? doneAt : now

@@ -4,8 +4,8 @@
  * No letter goes before its original. Then a finished one goes at once. An open one has the hold of its consumer, and
  * goes only for the age of its original or for the limit of bytes.
  *
- * An event without `isDefault`, such as a letter of release 0.14, goes only for its own age or for the limit of bytes. Unless
- * `followsSource` holds, it also waits for a default letter behind it, because a program may keep its own events there.
+ * An event without `isDefault`, such as a letter of release 0.14, goes only if `followsSource` holds, and only for its own age
+ * or for the limit of bytes. An imported letter has no known original, so its own age and id count.
  */
 import type { DeadLetterOrigin } from '../../../contract/api/dead-letter-api.js'
 import type { Retention, TrimResult } from '../../../contract/api/topic-api.js'
@@ -81,7 +81,8 @@ export async function letterHolderOf(
   const [isOpen, cursors] = [await openLetterTest(context, topic), new SameNameCursors(context)]
   for await (const event of context.readUpToDamage(topic, undefined, 0n)) {
     const origin = isOpen(event) ? originOf(event) : undefined
-    if (origin?.topic === source && (await isHeld(cursors, origin, context.holdBoundId())))
+    if (origin?.topic !== source) continue
+    if (await isHeld(cursors, origin, BigInt(origin.id) > context.holdBoundId()))
       return origin.consumer
   }
   return undefined
@@ -117,17 +118,22 @@ export async function findExpiredLetters(
       bytesLeft -= Math.max(event.payload.length, 1)
       const isBeyondBytes = time !== undefined && bytesLeft >= (source.limits.bytes ?? Infinity)
       // A deletion redacts its letters. Other letters without an original have come through an import.
-      const isPart = isDeleted ? origin && isRedacted(event.attributes) : origin?.isDefault === true
+      const isPart =
+        origin?.isDefault === true || (origin && isDeleted && isRedacted(event.attributes))
+      // A trim of the source removes only letters.
+      const mayGo = isPart || (source.isFollowed && (origin ?? time) !== undefined)
       const isExpired =
         isBeyondBytes ||
-        (isPart ? isOld(id, originMsOf(origin!)) : isOld(event.id, carriedMs(event.attributes)))
+        (isPart && !isDeleted
+          ? isOld(id, originMsOf(origin!))
+          : isOld(event.id, carriedMs(event.attributes)))
+      const isYoung = !isBeyondBytes && (isDeleted ? event.id : id) > holdBoundId
       const goes =
         origin && isOpen(event)
-          ? isExpired && !(await isHeld(cursors, origin, isBeyondBytes ? id : holdBoundId))
+          ? isExpired && !(await isHeld(cursors, origin, isYoung))
           : isExpired || isPart
-      if (!goes) return { throughId, isWaiting: true }
-      if (isPart || origin?.isDefault === true || (source.isFollowed && (origin ?? time)))
-        throughId = event.id
+      if (!mayGo || !goes) return { throughId, isWaiting: true }
+      throughId = event.id
     }
   } catch (error) {
     // Damaged letters may be open, so only a trim of their own topic removes them.
@@ -166,13 +172,14 @@ async function limitsOf(context: TrimContext, topic: string): Promise<Retention>
   return isLetterTopic(topic) ? await limitsOf(context, sourceOf(topic)) : {}
 }
 
+/** Bounded holds keep only a letter that `isYoung`. */
 async function isHeld(
   cursors: SameNameCursors,
   origin: DeadLetterOrigin,
-  boundId: bigint,
+  isYoung: boolean,
 ): Promise<boolean> {
   const owner = await ownerOf(cursors, origin)
   if (owner === undefined) return false
   const { hold, boundedHold } = (await cursors.one(owner, origin.consumer))!.record
-  return hold || (boundedHold === true && BigInt(origin.id) > boundId)
+  return hold || (boundedHold === true && isYoung)
 }
