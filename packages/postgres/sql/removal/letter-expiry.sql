@@ -168,7 +168,7 @@ begin
       and e.origin_ids[1] > greatest(source.trimmed_id, planned_id);
     bytes_left := bytes_left - greatest(octet_length(e.payload), 1);
     is_beyond_bytes := coalesce(bytes_left >= (request->>'letterBytes')::bigint, false);
-    -- A deletion redacts its letters. Other letters without an original have come through an import.
+    -- A deletion redacts its letters. Other letters without an original come from an import.
     is_part := is_letter and (
       coalesce(goethe.origin_of(e.metadata)->'isDefault' = 'true', false)
       or (is_deleted and goethe.is_redacted(e)));
