@@ -65,7 +65,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await user.page.getByText('This page is beyond the last one').waitFor()
       await user.open('topics?page=9')
       await user.page.getByText('There is no page 9, so this is the last one').waitFor()
-      await user.page.getByRole('link', { name: 'batch' }).waitFor()
+      expect(await user.page.getByRole('link', { name: 'batch' }).count()).toBe(1)
     })
 
     test('a drag in the chart reaches its edge, may leave the plot, and works with a finger', async () => {

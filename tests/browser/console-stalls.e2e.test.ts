@@ -133,7 +133,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await work('swept', { nothing: () => true }, 'one')
       const user = await server.visit('scheduled?topic=swept&key=sweep')
       await user.button('Remove').click()
-      await user.dialog.getByText('remove its finished runs').waitFor()
+      await expect.poll(() => user.dialog.innerText()).toContain('remove its finished runs')
     })
 
     test('the first page shows a projection whose process has ended, after a minute', async () => {

@@ -9,8 +9,8 @@ export const mutants: Mutant[] = [
     name: 'a state outlives a redaction',
     promise,
     file: 'packages/core/src/level/read/removals.ts',
-    before: 'if (isErasure) version.redactions = undefined',
-    after: '',
+    before: 'version.redactions = version.trimmedTopic = undefined',
+    after: 'version.trimmedTopic = undefined',
     tests,
   },
   {

@@ -10,7 +10,7 @@ let address: string
 beforeAll(async () => {
   server = await startTestServer()
   address = `127.0.0.1:${server.server.addresses.grpc!.port}`
-  await using log = await connect(address)
+  await using log = connect(address)
   await log.append('sales', ['a', 'b'])
   const wait = (run: Run) => run.waitFor('paid', { tags: [run.id] }, { timeoutMs: 86_400_000 })
   const flows = workflows(log, { wait }, { watch: ['sales'] })

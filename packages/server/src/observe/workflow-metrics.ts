@@ -61,7 +61,7 @@ export function addWorkflowMetrics(
   )
   const held = gauge(
     'goethe_workflow_held_runs',
-    'Runs of a journal that are held, because the code of the workers does not fit them; at most 1,000.',
+    'Runs of a journal that are held, because the code of the workers does not fit them or a retention blocks them; at most 1,000.',
   )
   const secondsOf = ({ lastAt }: JournalFailures): number => (lastAt?.getTime() ?? 0) / 1000
   // The newest time of a shared series must come last.

@@ -49,15 +49,15 @@ export class StarConditions {
     const turn = Promise.withResolvers<void>()
     const ready = Promise.allSettled([this.#last, ...checks])
     this.#last = turn.promise
+    await ready
     try {
-      await ready
       await Promise.all(checks)
-      // The next append waits only for the beginning of this one.
-      return append()
     } finally {
       if (this.#last === turn.promise) this.#last = undefined
       turn.resolve()
     }
+    // The next append resumes only after this one has begun.
+    return append()
   }
 }
 

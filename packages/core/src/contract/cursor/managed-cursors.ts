@@ -6,8 +6,7 @@ import type { CursorDescription } from '../api/cursor-api.js'
 import type { ProjectionDescription } from '../api/projection-api.js'
 import { checkCursorTopics } from '../arguments/cursor-topics.js'
 import { ArgumentError, GoetheError, isGoetheError } from '../errors.js'
-import { holdOfProjection } from '../removal/unmoved-holds.js'
-import { journalConsumers, journalKeepers } from './place-markers.js'
+import { holdOfProjection, journalConsumers, journalKeepers } from './place-markers.js'
 
 type CursorName = Pick<CursorDescription, 'topic' | 'consumer'>
 

@@ -17,3 +17,8 @@ export function onlyMarksPlace({
 
 /** The consumers of a journal. A sweep copies the open runs before it trims, so they lose nothing by that. */
 export const journalConsumers: readonly string[] = ['executor', 'sweeper']
+
+/** The name of the cursor that holds events for a projection. */
+export function holdOfProjection(name: string): string {
+  return `projection-${name.replaceAll(':', '%3A')}`
+}

@@ -1,4 +1,5 @@
 /** Names the holds that nobody moves, such as that of a consumer's former name. They let their topics grow for ever. */
+import { holdOfProjection } from '../cursor/place-markers.js'
 import type { BasicLogApi } from '../api/api.js'
 import type { CursorDescription } from '../api/cursor-api.js'
 import { checkCursorTopics, describeTopics } from '../arguments/cursor-topics.js'
@@ -26,11 +27,6 @@ export function isSameDay(one: bigint, other: bigint): boolean {
 /** Only an event before this id can have waited long enough. */
 export function longHeldBefore(now: bigint): bigint {
   return now - unmovedDays * dayNs
-}
-
-/** The name of the cursor that holds events for a projection. */
-export function holdOfProjection(name: string): string {
-  return `projection-${name.replaceAll(':', '%3A')}`
 }
 
 /**

@@ -4,7 +4,7 @@ import type { TopicDescription } from '../api/topic-api.js'
 import type { CheckedTopics } from '../arguments/position.js'
 import { isGoetheError } from '../errors.js'
 import { literally } from '../read/star-topics.js'
-import { topicPages } from '../expiry/topic-searches.js'
+import { topicPages } from './topic-searches.js'
 
 /** So many descriptions share their reads. */
 const topicsInFlightMax = 100
