@@ -203,6 +203,19 @@ test('a server around strict schemas takes only their types, and journals', asyn
   expect(await flows.result('one')).toBe('hello')
 })
 
+test('a server around strict schemas keeps the messages of streams out of typed topics', async () => {
+  await using plain = await EventLog.open(new MemoryLevel())
+  await using app = await mount(withSchemas(plain, schemas, { strict: true }))
+  await plain.append('a', booked)
+  const headers = { 'content-type': 'application/json' }
+  const send = async (method: string, topic: string): Promise<number> =>
+    (await app.ask(`/v1/stream/${topic}`, { method, headers, body: '{}' })).status
+  expect([await send('POST', 'a'), await send('PUT', 'b'), await send('POST', 'b')]).toEqual([
+    400, 201, 204,
+  ])
+  expect(await plain.read('a').toArray()).toHaveLength(1)
+})
+
 describe('a log in memory', () => {
   checksOn(() => EventLog.open(new MemoryLevel()))
 })

@@ -1,5 +1,6 @@
 /** Appends to a stream, closes it, or both at once. */
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
+import { literally } from '@goethe/core/internal'
 import { type Producer, orderOf } from './producer-order.js'
 import { StreamChanges } from './stream-changes.js'
 import { messageEvent } from './stream-end.js'
@@ -21,6 +22,8 @@ export interface AppendRequest extends Writer {
   /** Empty for a request that only closes the stream. */
   readonly body: Uint8Array
   readonly closes: boolean
+  /** Refuses messages, which have no type, if the topic begins with an event that has one. */
+  readonly sparesTypedTopic: boolean
   readonly signal: AbortSignalLike
 }
 
@@ -74,6 +77,7 @@ async function append(streams: Streams, request: AppendRequest): Promise<Appende
     throw closedError(stream)
   }
   if (body.length > 0) checkType(stream, request.contentType)
+  if (body.length > 0 && request.sparesTypedTopic) await refuseTypedTopic(streams, topic)
   if (order?.type === 'late') throw lateError(producer!)
   if (order?.type === 'gap') {
     const isLasting = streams.gaps.count(topic, producer!, order.expected, streams.now())
@@ -135,6 +139,15 @@ function checkType({ topic, record }: Stream, contentType: string): void {
     409,
     'GOETHE_CONFLICT',
     `Stream '${topic}' has the content type ${record.contentType}, not ${contentType}`,
+  )
+}
+
+async function refuseTypedTopic({ log }: Streams, topic: string): Promise<void> {
+  if ((await log.seek(literally(topic), 'start'))?.type === undefined) return
+  throw new StreamRefusal(
+    400,
+    'GOETHE_INVALID_ARGUMENT',
+    `Topic '${topic}' has events with types, and this server has strict schemas. A message of a stream has no type, so append an event instead`,
   )
 }
 

@@ -34,6 +34,7 @@ const append = (more: Partial<AppendRequest>) =>
   appendToStream(streams, locks, {
     ...chat,
     closes: false,
+    sparesTypedTopic: false,
     producer: undefined,
     streamSeq: undefined,
     signal: new AbortController().signal,

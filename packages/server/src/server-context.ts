@@ -16,6 +16,8 @@ import type { Tracing } from './observe/tracing.js'
 
 /** The parts of a server that its services use. */
 export interface ServerContext {
+  /** True if the application's schemas refuse a caller's event without a type. */
+  readonly needsTypes: boolean
   readonly config: Config
   readonly clock: Clock
   readonly logger: Logger

@@ -2,6 +2,7 @@
  * Assembles a server without its ports. It starts the parts in order, and each started part adds a step that stops
  * it; stopping runs these steps in reverse.
  */
+import { needsTypesKey } from '@goethe/core/internal'
 import { setMaxListeners } from 'node:events'
 import type { Clock } from '@goethe/core'
 import { Admission } from './limits/admission.js'
@@ -90,6 +91,7 @@ export async function startParts(
   }
   const context: ServerContext = {
     config,
+    needsTypes: Reflect.get(wrap(store.log), needsTypesKey) === true,
     clock,
     logger,
     metrics,

@@ -40,6 +40,7 @@ export function testContext(
     metrics,
     connections: new Connections({ connectionsMax, clock, logger, metrics }),
     tracing: new Tracing(),
+    needsTypes: false,
     admission: new Admission(config.limits, clock),
     runningCalls: new RunningCalls(clock),
     identify: () => Promise.resolve(everybody),

@@ -4,11 +4,9 @@ import { checkTime } from '@goethe/core/internal'
 import { cloudEventType } from '../cloudevents/media-type.js'
 import { keepingJournals, looksLikeJournal } from './callers-journals.js'
 import { checkedInItsVersion, refuseUnnamedVersion } from './callers-versions.js'
-import { refuseUnknownType } from './checked-new-event.js'
-import type { EventSchema, TypeSchemas } from './event-schema.js'
-import { asRefusal } from './schema-error.js'
+import { refuseUnknownType, refuseUnreadable } from './checked-new-event.js'
+import type { TypeSchemas } from './event-schema.js'
 import type { FormOf } from './stored-form.js'
-import { unstoredEvent } from './unstored-event.js'
 
 export type Check = (
   event: Payload | NewEvent,
@@ -47,23 +45,6 @@ export function checkOfCallers(
         throw new ArgumentError(message, { cause })
       }
     })
-  }
-}
-
-/** One such event would make each later fold or command on its topic throw. */
-function refuseUnreadable(
-  read: EventSchema,
-  event: NewEvent,
-  topic: string,
-  id: bigint | undefined,
-): void {
-  if (!read.hasReadSteps) return
-  const subject = `In a trial read with the sequence 1, the data of an event '${event.type}'`
-  try {
-    // An upcast may copy the sequence into the data, so it must be one that a stored event can have.
-    read.tryRead(unstoredEvent(event, topic, 1, id), subject)
-  } catch (error) {
-    throw asRefusal(error)
   }
 }
 

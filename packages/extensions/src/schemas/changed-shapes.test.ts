@@ -4,6 +4,8 @@ import { MemoryLevel } from 'memory-level'
 import * as v from 'valibot'
 import { beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
 import { z } from 'zod'
+import * as mini from 'zod/mini'
+import { z as z3 } from 'zod/v3'
 import type { SchemaDefinition } from './event-schema.js'
 import { SchemaError } from './schema-error.js'
 import { versions } from './versions.js'
@@ -163,10 +165,53 @@ describe('an output that was stored before the schema changed', () => {
         n: n ? v.optional(v.number(), 1) : v.optional(v.number()),
       }),
     (n) => type({ megabytes: 'number <= 2' }).merge(n ? { n: 'number = 1' } : { 'n?': 'number' }),
+    (n) =>
+      z3.object({
+        megabytes: z3.number().max(2),
+        n: n ? z3.number().default(1) : z3.number().optional(),
+      }),
+    (n) =>
+      mini.object({
+        megabytes: mini.number().check(mini.lte(2)),
+        n: n ? mini.prefault(mini.number(), 1) : mini.optional(mini.number()),
+      }),
+    (n) =>
+      z
+        .object({
+          megabytes: z.number().max(2),
+          n: n ? z.number().default(1) : z.number().optional(),
+          other: z.object({ n: z.number() }).optional(),
+        })
+        .transform((data) => data),
   ])('tells a default from an optional field beside a stricter rule (%#)', async (schemaOf) => {
     await store(first, { megabytes: 3 })
     expect(await read(schemaOf(false))).toEqual([{ megabytes: 3 }])
     await expect(read(schemaOf(true))).rejects.toThrow('data.n: the event lacks this field')
+  })
+
+  test.each<SchemaDefinition>([
+    z.object({ name: z.string().max(2), at: z.coerce.date() }),
+    z3.object({ name: z3.string().max(2), at: z3.coerce.date() }),
+    v.object({ name: v.pipe(v.string(), v.maxLength(2)), at: v.pipe(v.string(), v.toDate()) }),
+    type({ name: 'string <= 2', at: 'string.date.parse' }),
+  ])('throws for a new conversion beside a stricter rule (%#)', async (schema) => {
+    await store(z.any(), { name: 'abc', at: '2027-01-01' })
+    await expect(read(schema)).rejects.toThrow('schema: data.at: ')
+  })
+
+  test('causes one warning if a new default differs on each read', async () => {
+    for (const _ of [1, 2]) await store(first, { megabytes: 3 })
+    await read(first.extend({ id: z.number().default(Math.random), n: z.number().default(1) }))
+    expect(warnings).toEqual([expect.stringContaining('another default on each read in data.id.')])
+  })
+
+  test('has no null that the schema turns into undefined', async () => {
+    await store(z.any(), { a: null })
+    const a = z
+      .number()
+      .nullish()
+      .transform((n) => n ?? undefined)
+    expect(await read(z.object({ a }))).toStrictEqual([{ a: undefined }])
   })
 
   test('loses a field that the schema has lost', async () => {
@@ -226,7 +271,7 @@ describe('a schema that refuses its output or gives it another shape', () => {
     ],
     [z.array(z.number()).transform((list) => [...list, 0]), [1], [1, 0]],
     [z.string().transform((text) => JSON.parse(text) as unknown), '"x"', 'x'],
-    [z.number().max(10).pipe(cents), 2, 200],
+    [z.strictObject({ a: id.optional() }).transform(({ a }) => ({ b: a })), { a: 1 }, { b: 1 }],
     [
       z.union([z.object({ id, paid: length }), z.object({ id, due: id.default(9) })]),
       { id: 1, paid: 'abc' },
@@ -246,10 +291,57 @@ describe('a schema that refuses its output or gives it another shape', () => {
     expect(await read(all)).toEqual([{ megabytes: 1 }, { megabytes: 2 }])
   })
 
+  test.each([true, false])(
+    "needs 'output' in a prepared version, with exact: %s",
+    async (exact) => {
+      const [one, two] = [z.object({ a: parsed }), z.object({ a: parsed, b: id })]
+      const upcast = (data: { a: number }) => ({ ...data, b: 1 })
+      await expect(store(versions(one).prepare(two, upcast), { a: '5' }, exact)).rejects.toThrow(
+        'prepare(schema, upcast, { output: z.looseObject({ a: z.number(), b: z.number() }) })',
+      )
+      const all = versions(one).prepare(two, upcast, { output: z.looseObject({ a: id, b: id }) })
+      await store(all, { a: '5' }, exact)
+      expect(await read(all)).toEqual([{ a: 5, b: 1 }])
+      await expect(read(versions(one).next(two, upcast))).rejects.toThrow(
+        'A: { ...definition, output',
+      )
+    },
+  )
+
   test('has outputs that a schema without the transform reads', async () => {
     await storeAny(z.object({ a: parsed }), { a: '5' })
     expect(await read(z.object({ a: id, n: id.default(1) }))).toEqual([{ a: 5, n: 1 }])
     await expect(read(z.object({ a: z.string() }))).rejects.toThrow('data.a')
+  })
+})
+
+describe('an output that only breaks a rule of its own schema', () => {
+  const note = z.string().optional()
+
+  test.each<[z.ZodType, unknown, unknown]>([
+    [z.email().default(''), undefined, ''],
+    [z.number().positive().default(0), undefined, 0],
+    [z.object({ b: z.number().default(1) }).default({} as never), undefined, {}],
+    [z.string().min(3).trim(), 'Al ', 'Al'],
+    [z.number().max(10).pipe(cents), 2, 200],
+  ])('is stored and read as it is, and lacks no later default (%#)', async (a, input, output) => {
+    const schema = z.object({ a, note, at: z.coerce.date() })
+    await store(schema, { a: input, at: new Date(1) })
+    const data = { a: output, at: new Date(1) }
+    expect(await read(schema)).toEqual([data])
+    expect(warnings).toEqual([])
+    const later = await read(schema.extend({ n: z.number().default(1) })).catch(String)
+    expect(later).toBeOneOf([[{ ...data, n: 1 }], expect.stringContaining('schema: data.n: ')])
+  })
+
+  test.each<SchemaDefinition>([
+    z3.object({ a: z3.string().min(3).trim(), note: z3.string().optional() }),
+    v.object({ a: v.pipe(v.string(), v.minLength(3), v.trim()), note: v.optional(v.string()) }),
+    type({ a: type('string >= 3').pipe((text) => text.trim()), 'note?': 'string' }),
+  ])('is the same with other libraries (%#)', async (schema) => {
+    await store(schema, { a: 'Al ' })
+    expect(await read(schema)).toEqual([{ a: 'Al' }])
+    expect(warnings).toEqual([])
   })
 })
 
@@ -397,6 +489,14 @@ describe("the schema in 'output'", () => {
       ArgumentError,
     )
     expect(await log.topics()).toEqual([])
+  })
+
+  test('must keep each field of an append', async () => {
+    const schema = z.object({ size: parsed, owner: z.string() })
+    const output = z.object({ size: z.number() })
+    await expect(store({ schema, output }, { size: '1', owner: 'a' })).rejects.toThrow(
+      'drops data.owner',
+    )
   })
 
   test('must be a schema for the output', () => {

@@ -1,5 +1,6 @@
 import { LogEvent } from '@goethe/core'
 import type { EventSchema } from './event-schema.js'
+import { noteReadData } from './relayed-event.js'
 import type { NewerVersionError } from './schema-error.js'
 import { allowCopies } from '@goethe/core/internal'
 
@@ -21,7 +22,10 @@ export class CheckedEvent extends LogEvent {
     // A test framework's copy has no private fields, and shows the stored data.
     if (!(#schema in (this as object))) return super.data
     this.#wasAsked = true
-    this.#read ??= { data: this.#schema.read(this.#stored) }
+    if (this.#read === undefined) {
+      this.#read = { data: this.#schema.read(this.#stored) }
+      noteReadData(this.type, this.#read.data)
+    }
     return this.#read.data
   }
 

@@ -1,11 +1,17 @@
-import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
-import { checkKeptInJson, describeValue } from '@goethe/core/internal'
+import { ArgumentError, type NewEvent, type Payload, type TimeInput } from '@goethe/core'
+import { checkKeptInJson, checkTime, describeValue } from '@goethe/core/internal'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson, jsonOf } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
-import { relayedEvent } from './relayed-event.js'
-import { asRefusal } from './schema-error.js'
+import {
+  refuseOtherVersion,
+  refuseSecondTransform,
+  relayAdvice,
+  relayedVersion,
+} from './relayed-event.js'
+import { asRefusal, withAdvice } from './schema-error.js'
 import type { FormOf, StoredForm } from './stored-form.js'
+import { unstoredEvent } from './unstored-event.js'
 
 /**
  * Returns an event to append in the form that `formOf` chooses, with its declared tags. Throws
@@ -16,20 +22,41 @@ export function checkedNewEvent(
   formOf: FormOf,
   event: Payload | NewEvent,
   topic: string,
+  time?: TimeInput,
 ): Payload | NewEvent {
   const { type } = (event ?? {}) as NewEvent
   const { written, read } = schemas.get(type ?? '') ?? refuseUnknownType(schemas, type)
-  const relayed = relayedEvent(event as NewEvent, topic)
-  if (relayed === undefined) return checkedBy(written, formOf, event as NewEvent)
-  const subject = `The copy of an event '${type}'`
+  const checked = checkedOwn(written, formOf, event as NewEvent, topic)
+  // Readers get a prepared version, which the schema of the append has not checked. An upcast may need the topic,
+  // which a caller that only asks for the tags leaves empty.
+  if (read !== written && topic !== '')
+    refuseUnreadable(read, checked, topic, time === undefined ? time : checkTime(time, undefined))
+  return checked
+}
+
+function checkedOwn(schema: EventSchema, formOf: FormOf, event: NewEvent, topic: string): NewEvent {
+  const version = relayedVersion(event, topic)
+  if (version === undefined) return checkedBy(schema, formOf, event)
   try {
-    const data = read.tryRead(relayed.stored, subject)
-    const isTaggedAsWritten =
-      written !== read && written.hasTags && relayed.version <= written.version
-    const tags = isTaggedAsWritten
-      ? written.tagsOf(written.upcastOutput(relayed.stored, subject))
-      : read.tagsOf(data)
-    return withTags(plainEvent(event as NewEvent)!, tags)
+    if (version !== 'read') refuseOtherVersion(schema, event, topic, version)
+    return checkedBy(schema, (data) => (refuseSecondTransform(schema, data), formOf(data)), event)
+  } catch (error) {
+    throw withAdvice(asRefusal(error), relayAdvice)
+  }
+}
+
+/** One such event would make each later fold or command on its topic throw. */
+export function refuseUnreadable(
+  read: EventSchema,
+  event: NewEvent,
+  topic: string,
+  id: bigint | undefined,
+): void {
+  if (!read.hasReadSteps) return
+  const subject = `In a trial read with the sequence 1, the data of an event '${event.type}'`
+  try {
+    // An upcast may copy the sequence into the data, so it must be one that a stored event can have.
+    read.tryRead(unstoredEvent(event, topic, 1, id), subject)
   } catch (error) {
     throw asRefusal(error)
   }

@@ -2,11 +2,9 @@ import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type OldOutput, OutputCheck } from './output-check.js'
-import { declarationOf } from './output-declaration.js'
-import { copyOf, fitOf, keepsShape, resultOf } from './output-fit.js'
-import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
+import { copyOf, hasJson, resultOf } from './output-fit.js'
+import { type Kinds, decodeOutput } from './output-json.js'
 import { type OutputMark, markOf, outputVersion } from './output-mark.js'
-import { isSameOutput } from './same-output.js'
 import { NewerVersionError, SchemaError, asRefusal } from './schema-error.js'
 import { type Run, runOf } from './verdict.js'
 
@@ -42,8 +40,8 @@ export interface SchemaWithOutput<Schema extends StandardSchemaV1 = StandardSche
   readonly schema: Schema
   /**
    * Describes the output of `schema`, and must not transform it. A read runs it on each stored output and on what
-   * upcasts make of one, and throws SchemaError if that does not match. An append requires it if `schema` refuses its
-   * own output or gives it another shape, as when a transform renames a field or changes its type.
+   * upcasts make of one, and throws SchemaError if that does not match. An append requires it if the output has
+   * another shape than `schema` takes, as when a transform renames a field or changes its type.
    */
   readonly output: StandardSchemaV1
   /** As in `VersionedSchema`. Default: none. */
@@ -84,7 +82,7 @@ export interface TypeSchemas {
 
 export function schemasOf(type: string, definition: SchemaDefinition): TypeSchemas {
   const { prepared, ...declared }: Declared = isSchema(definition) ? {} : (definition ?? {})
-  const written = new EventSchema(type, definition, prepared !== undefined)
+  const written = new EventSchema(type, definition, prepared && 'earlier')
   if (prepared === undefined) return { written, read: written }
   const { schema, output, earlier = [], upcasts = [] } = declared
   if (output !== undefined) {
@@ -101,7 +99,7 @@ export function schemasOf(type: string, definition: SchemaDefinition): TypeSchem
     earlier: [...earlier, schema],
     upcasts: [...upcasts, prepared.upcast],
   }
-  return { written, read: new EventSchema(type, next) }
+  return { written, read: new EventSchema(type, next, 'prepared') }
 }
 
 /** The schema of one type of event, with its versions. */
@@ -118,8 +116,8 @@ export class EventSchema {
   readonly #check: OutputCheck
   readonly #isEarlier: boolean
 
-  /** Throws ArgumentError for anything that is not a schema. With `isEarlier`, readers get a later version. */
-  constructor(type: string, definition: SchemaDefinition, isEarlier = false) {
+  /** Throws ArgumentError for anything that is not a schema. Readers get a later version than an 'earlier' one. */
+  constructor(type: string, definition: SchemaDefinition, role?: 'earlier' | 'prepared') {
     const given: Declared = isSchema(definition)
       ? { schema: definition, upcasts: [] }
       : (definition ?? {})
@@ -156,8 +154,9 @@ export class EventSchema {
     this.#output = output
     this.#earlier = earlier
     this.run = runOf(schema)
-    this.#check = new OutputCheck(type, schema)
-    this.#isEarlier = isEarlier
+    const form = role === 'prepared' ? role : upcasts.length > 0 ? 'versions' : 'schema'
+    this.#check = new OutputCheck(type, schema, form)
+    this.#isEarlier = role === 'earlier'
     this.#tags = tags
     this.#type = type
     this.#schema = schema
@@ -167,6 +166,10 @@ export class EventSchema {
   /** The present version: 1 for a schema without upcasts. */
   get version(): number {
     return this.#upcasts.length + 1
+  }
+
+  get hasOutput(): boolean {
+    return this.#output !== undefined
   }
 
   get hasTags(): boolean {
@@ -179,7 +182,7 @@ export class EventSchema {
     if (schema === undefined) return undefined
     const tags = (data: unknown): readonly string[] => this.tagsOf(upcast(data))
     const upcasts = this.#upcasts.slice(0, version - 1)
-    return new EventSchema(this.#type, { schema, tags, upcasts }, true)
+    return new EventSchema(this.#type, { schema, tags, upcasts }, 'earlier')
   }
 
   /** Functions that run the schemas of the versions after the first, as far as the program has declared them. */
@@ -211,10 +214,10 @@ export class EventSchema {
   /** Throws ArgumentError if a read could not check this output of an append, or would change it. */
   assertCheckable(value: unknown, isOwnInput: boolean): void {
     if (this.#output !== undefined) return this.#assertDescribed(value, this.#output)
-    if (isOwnInput || this.#isEarlier || keepsShape(fitOf(this.run, value))) return
+    if (isOwnInput || this.#isEarlier || this.#check.hasShape(value)) return
     throw new ArgumentError(
-      `The schema of '${this.#type}' refuses its own output or gives it another shape, so a read could not check ` +
-        `the stored event. Declare what readers get. ${declarationOf(this.#type, this.#schema['~standard'].vendor, value)}`,
+      `The schema of '${this.#type}' has an output with other fields or types than it takes, so a read could not check ` +
+        `the stored event. Declare what readers get. ${this.#check.declarationFor(value)}`,
     )
   }
 
@@ -226,7 +229,15 @@ export class EventSchema {
     } catch (error) {
       throw asRefusal(error)
     }
-    const [change] = resultOf(value, result).changes
+    const {
+      lost: [lost],
+      changes: [change],
+    } = resultOf(value, result)
+    if (lost !== undefined) {
+      throw new ArgumentError(
+        `'output' of '${this.#type}' must describe all fields of the data, but it drops ${lost.name}`,
+      )
+    }
     if (change === undefined) return
     throw new ArgumentError(
       `'output' of '${this.#type}' must not transform the data, but it changes ${change.name}`,
@@ -328,14 +339,6 @@ export class EventSchema {
 
 function versionOf(event: LogEvent, mark: OutputMark | undefined): unknown {
   return mark?.version ?? event.metadata?.['schemaVersion'] ?? 1
-}
-
-function hasJson(output: unknown, json: unknown): boolean {
-  try {
-    return isSameOutput(encodeOutput(output).json, json)
-  } catch {
-    return false
-  }
 }
 
 function outputOf(event: LogEvent, { kinds }: OutputMark, subject: string): unknown {

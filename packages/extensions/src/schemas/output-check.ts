@@ -1,13 +1,20 @@
 /** Checks a stored output with the present schema, for an event that declares no `output`. */
 import { warn } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import { absentFields } from './absent-fields.js'
 import { setFields } from './data-fields.js'
+import { hiddenChanges } from './hidden-changes.js'
 import { NamedFields } from './named-fields.js'
-import { type IsOptional, optionalFieldsOf } from './optional-fields.js'
-import { declarationOf } from './output-declaration.js'
-import { type Fit, type Result, copyOf, fitOf, isRetyped, textOf } from './output-fit.js'
-import { encodeOutput } from './output-json.js'
+import { type Form, declarationOf } from './output-declaration.js'
+import {
+  type Fit,
+  type Result,
+  copyOf,
+  fitOf,
+  isRetyped,
+  keepsShape,
+  resultOf,
+  withoutOwnDefaults,
+} from './output-fit.js'
 import { SchemaError } from './schema-error.js'
 import { type Issue, type Run, isMissing, isOfType, nameOf, pathOf, runOf } from './verdict.js'
 
@@ -23,24 +30,50 @@ export interface OldOutput {
 
 export class OutputCheck {
   readonly #type: string
-  readonly #vendor: string
+  readonly #schema: StandardSchemaV1
+  readonly #form: Form
   readonly #run: Run
-  readonly #isOptional: IsOptional
   readonly #named = new NamedFields()
 
-  constructor(type: string, schema: StandardSchemaV1) {
+  constructor(type: string, schema: StandardSchemaV1, form: Form) {
     this.#type = type
-    this.#vendor = schema['~standard'].vendor
+    this.#schema = schema
+    this.#form = form
     this.#run = runOf(schema)
-    this.#isOptional = optionalFieldsOf(schema)
+  }
+
+  /** Whether a new output, which is not its own input, has the shape that the schema takes and returns. */
+  hasShape(value: unknown): boolean {
+    const fit = fitOf(this.#run, value)
+    if ('output' in fit) return keepsShape(withoutOwnDefaults(this.#run, value, fit))
+    return (
+      fit.issues.length > 0 &&
+      !fit.issues.some((issue) => isOfShape(issue, value, false)) &&
+      hiddenChanges(this.#schema, value).length === 0
+    )
+  }
+
+  declarationFor(value: unknown): string {
+    return declarationOf(this.#type, this.#schema, this.#form, value)
   }
 
   /** Returns the data for readers, or throws SchemaError. No transform changes a stored value a second time. */
   checked(old: OldOutput, mayWarn: boolean): unknown {
     const fit = this.#fitOf(old)
-    if ('output' in fit) return this.#completed(old, fit)
+    if ('output' in fit) {
+      const result = old.wasOwnInput ? fit : withoutOwnDefaults(this.#run, old.value, fit)
+      const data = this.#completed(old, result)
+      if (mayWarn && result.added.length > 0) this.#warnOfGenerated(old, result)
+      return data
+    }
     this.#assertOnlyStricter(old, fit.issues)
-    if (mayWarn) this.#warn(old, fit.issues)
+    // Otherwise the output may always have broken the rule, as a default or a trimmed text can.
+    if (mayWarn && old.wasOwnInput) {
+      const fields = fit.issues.map((issue) => nameOf(pathOf(issue)))
+      const advice =
+        "If readers may get such data, declare the event with an 'output' that accepts it"
+      this.#warn(old, 'does not match its schema in', fields, advice)
+    }
     return old.value
   }
 
@@ -74,21 +107,17 @@ export class OutputCheck {
   }
 
   #assertOnlyStricter(old: OldOutput, issues: readonly Issue[]): void {
-    const { value, wasOwnInput, isUpcast } = old
+    const { value, wasOwnInput } = old
     if (issues.length === 0) throw this.#error(old, [[nameOf([]), 'the schema throws for it']])
-    const wrong = issues.filter(
-      (issue) =>
-        !(wasOwnInput || isUpcast) || isMissing(value, pathOf(issue)) || isOfType(issue, value),
-    )
+    const wrong = issues.filter((issue) => isOfShape(issue, value, wasOwnInput))
     if (wrong.length > 0) throw new SchemaError(old.subject, wrong, this.#adviceFor(old))
-    const json = textOf(encodeOutput(value).json)
-    const unknown = absentFields(json, this.#run).filter((field) => !this.#isOptional(field, json))
-    if (unknown.length === 0) return
+    const hidden = hiddenChanges(this.#schema, value)
+    if (hidden.length === 0) return
     const broken = `${nameOf(pathOf(issues[0]!))} breaks a rule`
     throw this.#errorFor(
       old,
-      unknown,
-      `the event lacks this field, whose default is unknown because ${broken}`,
+      hidden.map((name) => ({ name })),
+      `the event lacks this field or has another type there, and the schema cannot supply it because ${broken}`,
     )
   }
 
@@ -109,22 +138,42 @@ export class OutputCheck {
   }
 
   #adviceFor(old: OldOutput): string {
-    const declaration = declarationOf(this.#type, this.#vendor, old.value)
+    const declaration = this.declarationFor(old.value)
     return `${upcastAdviceFor(old)}. If the data is right, declare what readers get. ${declaration}`
   }
 
-  #warn(old: OldOutput, issues: readonly Issue[]): void {
-    const fields = new Set(issues.map((issue) => nameOf(pathOf(issue))))
-    const names = this.#named.add(this.#type, [...fields])
+  #warnOfGenerated(old: OldOutput, { output }: Result): void {
+    const again = fitOf(this.#run, old.value)
+    if ('issues' in again) return
+    const fields = resultOf(output, again.output).changes.map(({ name }) => name)
+    this.#warn(
+      old,
+      'gets another default on each read in',
+      fields,
+      'Set such a field in the upcast',
+    )
+  }
+
+  #warn(old: OldOutput, problem: string, fields: readonly string[], advice: string): void {
+    const names = this.#named.add(this.#type, fields)
     if (names.length === 0) return
     warn(
       'GOETHE_SCHEMA_MISMATCH',
-      `${old.subject} does not match its schema in ${names.join(', ')}. ${upcastAdviceFor(old)}. ` +
-        "If readers may get such data, declare the event with an 'output' that accepts it.",
+      `${old.subject} ${problem} ${names.join(', ')}. ${upcastAdviceFor(old)}. ${advice}.`,
       // `NamedFields` has left out the repetitions.
       { scope: {} },
     )
   }
+}
+
+/** False for a broken rule. An unknown field is one only if no transform can have made it. */
+function isOfShape(
+  issue: Issue & { code?: string },
+  value: unknown,
+  wasOwnInput: boolean,
+): boolean {
+  if (issue.code === 'unrecognized_keys') return !wasOwnInput
+  return isMissing(value, pathOf(issue)) || isOfType(issue, value)
 }
 
 function upcastAdviceFor({ isUpcast }: OldOutput): string {

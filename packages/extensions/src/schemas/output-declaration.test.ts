@@ -16,6 +16,12 @@ const outputOf = (name: string) => ({
   byId: new Map([[1, 2]]),
   bytes: Uint8Array.of(1),
   none: [],
+  pair: ['a', 1],
+  gaps: [1, null],
+  items: [{ note: 'gift' }, {}],
+  byName: { [name]: 1 },
+  limit: Infinity,
+  mean: Number.NaN,
   ...(name === 'Lotte' && { age: 19 }),
 })
 
@@ -41,4 +47,12 @@ test.each<[string, SchemaDefinition]>([
   )
   const event = await bare.seek('a', 'start')
   expect(() => event!.data).toThrow(declaration)
+})
+
+test('a declaration shows no key of a record', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const checked = withSchemas(log, { Rated: z.record(z.string(), z.string().transform(Number)) })
+  await expect(checked.append('a', { type: 'Rated', data: { Werther: '1' } })).rejects.toThrow(
+    /Rated: \{ schema, output: z.any\(\) \}$/,
+  )
 })

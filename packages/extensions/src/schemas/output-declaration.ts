@@ -1,14 +1,22 @@
-/** Writes an `output` for an error message. It shows the names and types of one event's data, and none of its values. */
-import { isObject, isPlain } from './same-output.js'
+/**
+ * Writes an `output` for an error message. It shows the names and types of the data's own fields, and no values. It
+ * leaves out what is nested, because the keys of a record may be personal data.
+ */
+import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { kindOf } from './output-fit.js'
+import { isPlain } from './same-output.js'
+import { runOf } from './verdict.js'
 
 interface Notation {
   readonly leaves: Readonly<Record<string, string>>
   readonly unknown: string
   /** It keeps other fields, because one event does not show the optional ones. */
   object(fields: string): string
-  list(member: string): string
   whole(text: string): string
 }
+
+/** How the program has declared the schema, and so where `output` belongs. */
+export type Form = 'schema' | 'versions' | 'prepared'
 
 const primitives = ['string', 'number', 'boolean', 'bigint']
 const classes = ['Map', 'Set', 'Uint8Array']
@@ -22,7 +30,6 @@ function calls(library: string, instance: string): Notation {
     ]),
     unknown: `${library}.any()`,
     object: (fields) => `${library}.looseObject(${fields})`,
-    list: (member) => `${library}.array(${member})`,
     whole: (text) => text,
   }
 }
@@ -34,40 +41,42 @@ const arktype: Notation = {
   ]),
   unknown: "'unknown.any'",
   object: (fields) => fields,
-  list: (member) => `[${member}, '[]']`,
   whole: (text) => `type(${text})`,
 }
 
-/** The keys of a record are fields too, and an upcast may return a circle. */
 const fieldsMax = 40
 
 /** Returns the last sentences of a message. Other libraries get the notation of zod. */
-export function declarationOf(type: string, vendor: string, data: unknown): string {
+export function declarationOf(
+  type: string,
+  schema: StandardSchemaV1,
+  form: Form,
+  data: unknown,
+): string {
+  const { vendor } = schema['~standard']
   const notation =
     vendor === 'arktype'
       ? arktype
       : vendor === 'valibot'
         ? calls('v', 'instance')
         : calls('z', 'instanceof')
-  let left = fieldsMax
-  const schemaOf = (value: unknown): string => {
-    if (left-- <= 0 || !isPlain(value)) {
-      const kind = isObject(value)
-        ? Object.prototype.toString.call(value).slice(8, -1)
-        : typeof value
-      return notation.leaves[kind] ?? notation.unknown
-    }
-    if (Array.isArray(value)) return notation.list(schemaOf(value[0]))
-    const fields = Object.entries(value)
-      .filter(([, member]) => member !== undefined)
-      .slice(0, fieldsMax)
-      .map(([key, member]) => `${keyOf(key)}: ${schemaOf(member)}`)
-    return notation.object(fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`)
-  }
-  return (
-    'This declaration fits this event, so add what other events may have or lack: ' +
-    `${keyOf(type)}: { schema, output: ${notation.whole(schemaOf(data))} }`
+  const leafOf = (value: unknown): string =>
+    (value === Infinity || value === -Infinity ? undefined : notation.leaves[kindOf(value)]) ??
+    notation.unknown
+  // A schema that takes an empty object may describe a record.
+  const hasFields = isPlain(data) && !Array.isArray(data) && 'issues' in runOf(schema)({})
+  const fields = Object.entries(hasFields ? data : {})
+    .filter(([, member]) => member !== undefined)
+    .slice(0, fieldsMax)
+    .map(([key, member]) => `${keyOf(key)}: ${leafOf(member)}`)
+  const output = notation.whole(
+    fields.length === 0 ? leafOf(data) : notation.object(`{ ${fields.join(', ')} }`),
   )
+  const declaration =
+    form === 'prepared'
+      ? `prepare(schema, upcast, { output: ${output} })`
+      : `${keyOf(type)}: { ${form === 'versions' ? '...definition' : 'schema'}, output: ${output} }`
+  return `This declaration fits this event, so add its nested fields, and what other events may have or lack: ${declaration}`
 }
 
 function keyOf(name: string): string {

@@ -3,7 +3,7 @@
  * the same, the output has the shape that the schema promises, whatever a transform has done to the values.
  */
 import { isDate } from '@goethe/core/internal'
-import { type Field, dataOfJson, fieldsBeyond } from './data-fields.js'
+import { type Field, dataOfJson, fieldsBeyond, setFields, valueAt } from './data-fields.js'
 import { decodeOutput, encodeOutput } from './output-json.js'
 import { isObject, isPlain, isSameOutput } from './same-output.js'
 import { type Issue, type Run, nameOf, pathOf } from './verdict.js'
@@ -45,6 +45,28 @@ export function isRetyped({ changes }: Result): boolean {
   return changes.some(({ how }) => how !== 'changed')
 }
 
+/** zod does not run a schema on its default. So `.default({})` makes an output to which a second run adds fields. */
+export function withoutOwnDefaults(run: Run, value: unknown, result: Result): Result {
+  const isDefault = (path: readonly string[]): boolean => {
+    const field = { name: '', places: [{ path, value: undefined }] }
+    const fit = fitOf(run, setFields(copyOf(value), [field]))
+    return 'output' in fit && isSameOutput(valueAt(fit.output, path), valueAt(value, path))
+  }
+  const added = result.added.filter(({ places }) => {
+    const { path } = places[0]!
+    return !path.some((_, length) => isDefault(path.slice(0, length)))
+  })
+  return { ...result, added }
+}
+
+export function hasJson(output: unknown, json: unknown): boolean {
+  try {
+    return isSameOutput(encodeOutput(output).json, json)
+  } catch {
+    return false
+  }
+}
+
 /** A transform may change its argument. */
 export function copyOf(value: unknown): unknown {
   const { json, kinds } = encodeOutput(value)
@@ -69,7 +91,7 @@ export function resultOf(value: unknown, output: unknown): Result {
     if (one === undefined) return void (hasOtherFields ||= other !== undefined)
     const [kind, otherKind] = [kindOf(one), kindOf(other)]
     if (kind !== otherKind) {
-      const how = kind === 'empty' || otherKind === 'empty' ? 'emptied' : 'retyped'
+      const how = emptyKinds.has(kind) === emptyKinds.has(otherKind) ? 'retyped' : 'emptied'
       return void changes.push({ name: nameOf(path), how })
     }
     if (!isPlain(one) || !isPlain(other)) {
@@ -91,7 +113,11 @@ export function resultOf(value: unknown, output: unknown): Result {
   return { output, added: fieldsBeyond(output, value), lost: fieldsBeyond(value, output), changes }
 }
 
-function kindOf(value: unknown): string {
-  if (Number.isNaN(isDate(value) ? value.getTime() : (value ?? Number.NaN))) return 'empty'
-  return isObject(value) ? Object.prototype.toString.call(value) : typeof value
+const emptyKinds = new Set(['undefined', 'null', 'NaN'])
+
+/** The name of a primitive type or of a built-in class. An invalid date counts as `NaN`. */
+export function kindOf(value: unknown): string {
+  if (value === null) return 'null'
+  if (Number.isNaN(isDate(value) ? value.getTime() : value)) return 'NaN'
+  return isObject(value) ? Object.prototype.toString.call(value).slice(8, -1) : typeof value
 }

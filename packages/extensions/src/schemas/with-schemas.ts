@@ -6,6 +6,7 @@ import {
   LogEvent,
   type NewEvent,
   type Payload,
+  type TimeInput,
 } from '@goethe/core'
 import {
   type SchemaHooks,
@@ -14,6 +15,7 @@ import {
   checkedNewEventKey,
   describeValue,
   isNamedByProgram,
+  needsTypesKey,
   uncheckedKey,
 } from '@goethe/core/internal'
 import { mapEvents } from '../new-events.js'
@@ -57,8 +59,12 @@ export function withSchemas<
       throw new ArgumentError(`'${name}' must be true or false; got ${describeValue(value)}`)
   }
   const formOf = exact ? storedOutput : storedInput
-  const checkedOne = (event: Payload | NewEvent, topic = ''): Payload | NewEvent =>
-    uncheckedKey in Object(event) ? event : checkedNewEvent(schemas, formOf, event, topic)
+  const checkedOne = (
+    event: Payload | NewEvent,
+    topic = '',
+    time?: TimeInput,
+  ): Payload | NewEvent =>
+    uncheckedKey in Object(event) ? event : checkedNewEvent(schemas, formOf, event, topic, time)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event
     const schema = schemas.get(event.type ?? '')?.read
@@ -99,6 +105,7 @@ export function withSchemas<
       checkedConsumer(log.consumer(topics, name, options), checked, options?.onWarning),
   }
   const forCallers = (served: Appends): object => ({
+    ...(strict && { [needsTypesKey]: true }),
     importFrom: refuseImport,
     ...checkedAppends(
       served,

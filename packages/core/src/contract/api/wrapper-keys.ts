@@ -9,6 +9,9 @@ export const checkedNewEventKey: unique symbol = Symbol.for('goethe.checkedNewEv
 export const checkedEventKey: unique symbol = Symbol.for('goethe.checkedEvent')
 export const inStepSpanKey: unique symbol = Symbol.for('goethe.inStepSpan')
 
+/** True on the log of a server's callers if strict schemas refuse their events without a type. */
+export const needsTypesKey: unique symbol = Symbol.for('goethe.needsTypes')
+
 /** A wrapper that a server accepts has a `ServedLayer` under this key. */
 export const servedLayerKey: unique symbol = Symbol.for('goethe.servedLayer')
 

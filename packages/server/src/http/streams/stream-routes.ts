@@ -180,6 +180,7 @@ function writeRoutes(
         onMessage: messageCounter(context, request, body),
         body,
         closes: isClosing,
+        sparesTypedTopic: context.needsTypes,
         producer: producerOf(headers),
         streamSeq: streamSeqOf(headers),
         signal: call.gone,
