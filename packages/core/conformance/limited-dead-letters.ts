@@ -187,6 +187,8 @@ function otherEventTests({ test }: Suite): void {
     await log.append('s/1', { type: 'Mail', payload: 'bad' })
     await giveUp(log, 's/1', 1)
     assertEqual((await log.describe(letters)).retention, null)
+    await log.setRetention('s/1', { ageMs: 2 * dayMs })
+    await log.setRetention(letters, (await log.describe(letters)).retention)
     const rule = { match: { types: ['Mail'] }, initial: () => 0, evolve: (sum: number) => sum + 1 }
     await decide(log, letters, rule, () => [{ type: 'Mail', data: 1 }])
     assertEqual((await log.describe(letters)).count, 2)
@@ -195,21 +197,75 @@ function otherEventTests({ test }: Suite): void {
   })
 
   test(
-    'keep a retention of their own that equals that of their topic',
+    'show the limits that they follow, which make them follow again',
     { needs },
     async (subject) => {
       const { log, clock, inProcess } = subject
-      await log.setRetention('s/1', { ageMs: 30 * dayMs, count: 1 })
-      await log.setRetention(letters, { ageMs: 30 * dayMs })
-      await failJobs(log, ['discarded', 'open'])
+      await log.setRetention('s/1', { ageMs: dayMs, count: 1 })
+      await failJobs(log, ['discarded', 'held'], { hold: true })
       await settle(log, 0, 'discard')
-      for (const left of [['discarded', 'open'], []]) {
-        clock.advance(20 * dayMs)
-        await inProcess.enforceRetention()
-        assertEqual(await textsIn(log, letters), left)
-      }
+      const { retention } = await log.describe(letters)
+      assertEqual(retention, { ageMs: dayMs })
+      await log.setRetention(letters, null)
+      clock.advance(40 * dayMs)
+      await inProcess.enforceRetention()
+      assertEqual((await log.previewRemoval(letters, { retention: retention! })).count, 1)
+      await log.setRetention(letters, retention)
+      await inProcess.enforceRetention()
+      assertEqual(await textsIn(log, letters), ['held'])
+      await log.setRetention('s/1', { bytes: 100 })
+      assertEqual((await log.describe(letters)).retention, { bytes: 100 })
     },
   )
+
+  test('follow a topic that gets their limits before the first of them', async ({ log }) => {
+    await log.setRetention(letters, { ageMs: dayMs })
+    for (const days of [1, 2]) await log.setRetention('s/1', { ageMs: days * dayMs })
+    await failJobs(log, ['bad'])
+    assertEqual((await log.describe(letters)).retention, { ageMs: 2 * dayMs })
+  })
+
+  test('do not follow in a topic that several topics share', { needs }, async (subject) => {
+    const { log, clock, inProcess } = subject
+    await log.setRetention('s/1', { ageMs: dayMs })
+    for (const topic of ['s/1', 'other']) await log.append(topic, topic)
+    await giveUp(log, ['s/1', 'other'], 2, 'mailer', { deadLetter: letters })
+    clock.advance(40 * dayMs)
+    await inProcess.enforceRetention()
+    assertEqual(await textsIn(log, letters), ['s/1', 'other'])
+  })
+
+  for (const name of ['a retention', 'an expiry']) {
+    test(`of another topic keep their hold in ${name}`, { needs }, async (subject) => {
+      const { log, clock } = subject
+      await failJobs(log, ['discarded'])
+      await settle(log, 0, 'discard')
+      await log.append('other', 'held')
+      await giveUp(log, 'other', 1, 'payouts', { deadLetter: letters, hold: true })
+      clock.advance(40 * dayMs)
+      await limits[name]!(subject, dayMs)
+      assertEqual(await textsIn(log, letters), ['held'])
+      await log.setHold('other', 'payouts', false)
+      await limits[name]!(subject, dayMs)
+      assertEqual(await textsIn(log, letters), [])
+    })
+  }
+
+  test('are held from their import, whatever id their origin has', { needs }, async (subject) => {
+    const { log, clock } = subject
+    const { firstId } = await log.append('s/1', 'unrelated')
+    const time = dateOf(firstId)
+    await work(log, 's/1')
+    clock.advance(20 * dayMs)
+    const origin = { topic: 's/1', id: String(firstId), sequence: 1, consumer: 'mailer' }
+    const metadata = { deadLetter: { ...origin, attempts: 1, isDefault: true } } as const
+    await log.append(letters, { payload: 'imported', metadata }, { keepRecords: true, time })
+    for (const left of [['imported'], []]) {
+      clock.advance(10 * dayMs)
+      await limits['a retention']!(subject, dayMs)
+      assertEqual(await textsIn(log, letters), left)
+    }
+  })
 
   test(
     'go after an import once they are finished, and are held until then',
@@ -264,6 +320,9 @@ function otherEventTests({ test }: Suite): void {
     const { log, clock } = subject
     await failJobs(log, ['a'], { deadLetter: 's/dead-letters' })
     clock.advance(3 * dayMs)
+    await expireTopics(log, 's/', { ageMs: dayMs, clock })
+    assertEqual(await textsIn(log, 's/dead-letters'), ['a'])
+    clock.advance(12 * dayMs)
     await limits['an expiry']!(subject, dayMs)
     assertEqual(await log.topics({ deadLetters: true }), [])
   })

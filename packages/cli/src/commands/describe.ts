@@ -41,7 +41,7 @@ function fieldsOf(topic: TopicDescription): [name: string, value: string][] {
     ['last arrival', topic.lastArrivedAt.toISOString()],
     ['first', topic.first === undefined ? 'none, all were trimmed' : placeText(topic.first)],
     ['last', placeText(topic.last)],
-    ['retention', retentionText(topic.retention)],
+    ['retention', retentionText(topic.retention, topic.topic)],
   ]
 }
 

@@ -48,7 +48,8 @@ export function retentionCommand(shell: Shell): Command {
         const retention = wanted === undefined ? (await log.describe(topic)).retention : wanted
         if (retention !== null) await noteHolders(shell, log, topic)
         if (isJson(options, output)) return output.json({ topic, retention })
-        await output.line(`${escapeControls(topic)} ${retentionText(retention)}`)
+        const text = retentionText(retention, wanted === undefined ? topic : undefined)
+        await output.line(`${escapeControls(topic)} ${text}`)
       })
     })
   return withManual(command, {

@@ -16,6 +16,8 @@ test('the doctor names a topic whose first event keeps default dead letters', as
   expect(await letterFindings(log)).toMatchObject([
     { message: expect.stringContaining('originals are gone: jobs/dead-letters.') },
   ])
+  await log.setRetention('jobs', { bytes: 1_000_000 })
+  expect(await letterFindings(log)).toHaveLength(1)
   await log.setRetention('jobs/dead-letters', null)
   expect(await letterFindings(log)).toEqual([])
 })

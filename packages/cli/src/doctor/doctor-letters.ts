@@ -1,6 +1,12 @@
 /** Names the `TOPIC/dead-letters` with events that no prefix selects, or that keep default dead letters for ever. */
 import { type EventLogApi, type LogEvent, isGoetheError } from '@goethe/core'
-import { type Finding, boundedHoldMs, originOf, warning } from '@goethe/core/internal'
+import {
+  type Finding,
+  boundedHoldMs,
+  followsSource,
+  originOf,
+  warning,
+} from '@goethe/core/internal'
 import { letterTopics } from '../consume/dead-letters.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 
@@ -54,7 +60,6 @@ async function namesOf(
 async function isBlocked(log: EventLogApi, topic: string): Promise<boolean> {
   const [first] = await log.read(topic, { limit: 1 }).toArray()
   if (first === undefined || originOf(first)?.isDefault) return false
-  if ((await log.describe(topic)).retention !== null) return false
   const letter = await someEvent(log, topic, (event) => originOf(event)?.isDefault === true)
   if (letter === undefined) return false
   const origin = originOf(letter)!
@@ -62,6 +67,8 @@ async function isBlocked(log: EventLogApi, topic: string): Promise<boolean> {
     if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) throw error
     return undefined
   })
+  const { retention } = await log.describe(topic)
+  if (retention !== null && !followsSource(retention, source?.retention ?? null)) return false
   if (source?.first !== undefined && source.first.id <= BigInt(origin.id)) return false
   return Date.now() - first.time.getTime() > (source?.retention?.ageMs ?? 0) + boundedHoldMs
 }

@@ -10,3 +10,9 @@ test.for([
 ] as const)('%j reads as "%s"', ([retention, text]) => {
   expect(retentionText(retention)).toBe(text)
 })
+
+test('dead letters keep everything only if their retention is lifted', () => {
+  const [topic, lifted] = ['jobs/dead-letters', { count: Number.MAX_SAFE_INTEGER }]
+  expect(retentionText(null, topic)).toBe('keeps dead letters at least as long as their originals')
+  expect(retentionText(lifted, topic)).toBe('keeps everything')
+})

@@ -1,8 +1,16 @@
 import type { Retention } from '@goethe/core'
-import { durationInWords, formatCount, formatSize, withoutMark } from '@goethe/core/internal'
+import {
+  durationInWords,
+  formatCount,
+  formatSize,
+  isLetterTopic,
+  withoutMark,
+} from '@goethe/core/internal'
 
-/** Describes what a topic keeps, as the end of a sentence. */
-export function retentionText(stored: Retention | null): string {
+/** Describes what a topic keeps, as the end of a sentence. Pass the `topic` if the retention comes from its description. */
+export function retentionText(stored: Retention | null, topic = ''): string {
+  if (stored === null && isLetterTopic(topic))
+    return 'keeps dead letters at least as long as their originals'
   const retention = withoutMark(stored)
   if (retention === null) return 'keeps everything'
   const { ageMs, bytes, count } = retention

@@ -1,4 +1,4 @@
-import { retentionNotice, withoutMark } from '@goethe/core/internal'
+import { isLetterTopic, retentionNotice, withoutMark } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
@@ -85,7 +85,10 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
   )
 }
 
-export function retentionText(retention: Retention | null): string {
+/** Pass the `topic` if the retention comes from its description. */
+export function retentionText(retention: Retention | null, topic = ''): string {
+  if (retention === null && isLetterTopic(topic))
+    return 'dead letters at least as long as their originals'
   const { ageMs, bytes, count } = withoutMark(retention) ?? {}
   const parts = [
     ageMs === undefined ? [] : durationInWords(ageMs),

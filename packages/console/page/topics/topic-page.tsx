@@ -59,7 +59,7 @@ export function TopicPage({ topic, Cursors }: TopicPageProps): JSX.Element {
           </Fact>
           <Fact name="Latest time">{result.latestTime ? timeText(result.latestTime) : 'none'}</Fact>
           <Fact name="Last arrival">{timeText(result.lastArrivedAt)}</Fact>
-          <Fact name="Keeps">{retentionText(result.retention)}</Fact>
+          <Fact name="Keeps">{retentionText(result.retention, result.topic)}</Fact>
         </dl>
       )}
       <Cursors topic={topic} version={version} />

@@ -77,5 +77,6 @@ begin
       case when has_times then goethe.ns_of_time(goethe.stored_time(last_event.id))::text end,
     'bytes', last_event.bytes - t.trimmed_bytes,
     'trimmedMs', goethe.trimmed_ms_of(t),
-    'retention', t.retention);
+    'retention',
+      case when goethe.is_following(t) then goethe.followed_limits(t.topic) else t.retention end);
 end $$;

@@ -6,7 +6,8 @@
 --
 -- An event without `isDefault`, such as a letter of release 0.14, goes only if `follows_source`
 -- holds, and only for its own age or for the limit of bytes. An imported letter has no known
--- original, so its own age and id count.
+-- original, so its own age and id count. The same applies to the letter of another topic. Every
+-- open letter has its hold.
 
 -- The `deadLetter` in the metadata of an event. The error may have text that jsonb refuses.
 create function goethe.origin_of(metadata text) returns jsonb language sql stable as $$
@@ -40,13 +41,21 @@ $$;
 create function goethe.mark_following_letters(source text, letters text) returns void
 language plpgsql as $$
 declare
-  t goethe.topics := (select x from goethe.topics x where x.topic = letters);
+  own jsonb := goethe.retention_of(letters);
 begin
-  if t.topic is null or t.retention = goethe.orphan_mark() then return; end if;
+  if own is null and not exists (select from goethe.topics where topic = letters) then
+    return;
+  end if;
   perform goethe.mark_following_letters(letters, letters || '/dead-letters');
+  if own = goethe.orphan_mark() or not goethe.follows_source(own, goethe.retention_of(source)) then
+    return;
+  end if;
   update goethe.topics
   set retention = goethe.orphan_mark(), held_by = '', due_at = 0
-  where topic = letters and goethe.follows_source(t.retention, goethe.retention_of(source));
+  where topic = letters;
+  update goethe.early_retentions
+  set retention = goethe.orphan_mark()
+  where topic = letters;
 end $$;
 
 -- The topic of which a `TOPIC/dead-letters` is a part. See `letterTopicOf` in core for the sources
@@ -68,11 +77,33 @@ begin
   return left(t.topic, -13);
 end $$;
 
+-- The same for any name of dead letters. Without events, the name alone tells.
+create function goethe.source_of_name(letters text) returns text language plpgsql stable as $$
+begin
+  return coalesce(
+    (select goethe.source_of_letters(t) from goethe.topics t where t.topic = letters),
+    left(letters, -13));
+end $$;
+
+-- The limits that dead letters have if they follow their topic.
+create function goethe.followed_limits(letters text) returns jsonb language plpgsql stable as $$
+begin
+  return goethe.letter_retention(goethe.limits_of(goethe.source_of_name(letters)));
+end $$;
+
+-- True if `set_retention` gives dead letters the limits of their topic, so that they follow it.
+create function goethe.would_follow(of_topic text, retention jsonb) returns boolean
+language plpgsql stable as $$
+begin
+  if retention is null or right(of_topic, 13) <> '/dead-letters' then return false; end if;
+  return goethe.follows_source(retention, goethe.followed_limits(of_topic));
+end $$;
+
 -- True for a topic in which only the expiry of letters removes events, whatever its retention says.
 create function goethe.is_following(t goethe.topics) returns boolean language plpgsql stable as $$
 begin
   if right(t.topic, 13) <> '/dead-letters' then return false; end if;
-  return goethe.follows_source(t.retention, goethe.retention_of(goethe.source_of_letters(t)));
+  return goethe.follows_source(t.retention, goethe.retention_of(goethe.source_of_name(t.topic)));
 end $$;
 
 -- Whether a dead letter is neither retried, discarded nor redacted. An imported one has no row in
@@ -82,6 +113,13 @@ language sql stable as $$
   select not goethe.is_redacted(e)
     and not exists (
       select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled)
+$$;
+
+-- The id from which a bounded hold counts. A letter with a time of its own was imported, so its
+-- origin has an id of another log.
+create function goethe.hold_start_of(e goethe.stored_events) returns bigint
+language sql stable as $$
+  select case when goethe.is_out_of_order(e.tags) then e.id else e.origin_ids[1] end
 $$;
 
 -- Whether a consumer holds its open dead letter. Bounded holds keep only one that `is_young`.
@@ -108,7 +146,7 @@ begin
        and e.id > goethe.gone_through(of_topic)
        and e.origin_topics is not null
        and goethe.is_open_letter(e)
-       and goethe.holds_letter(e, e.origin_ids[1] > bound_id)
+       and goethe.holds_letter(e, goethe.hold_start_of(e) > bound_id)
      order by e.topic, e.id
      limit 1));
 end $$;
@@ -181,10 +219,11 @@ begin
       else goethe.is_too_old(
         e.id, goethe.text_of_time(nullif(goethe.time_of(e.id, e.tags), e.id)), request)
     end;
-    if is_letter and goethe.is_open_letter(e) then
+    if e.origin_topics is not null and goethe.is_open_letter(e) then
       exit when not is_expired or goethe.holds_letter(
         e,
-        not is_beyond_bytes and case when is_deleted then e.id else e.origin_ids[1] end > bound_id);
+        not is_beyond_bytes and bound_id
+          < case when is_letter and not is_deleted then goethe.hold_start_of(e) else e.id end);
     else
       exit when not (is_expired or is_part);
     end if;

@@ -96,6 +96,11 @@ begin
   from goethe.topics
   where topic = request->>'topic';
   if not found then return null; end if;
+  if goethe.would_follow(t.topic, request->'retention') then
+    t.retention := goethe.orphan_mark();
+    request := request - '{retention, dueTime, keyBoundId}'::text[] || jsonb_build_object(
+      'lettersOf', goethe.source_of_name(t.topic), 'letterBytes', request->'retention'->'bytes');
+  end if;
   if jsonb_exists(request, 'lettersOf') then
     wanted := goethe.as_trimmed(
       t, goethe.last_expired_letter(t, request, 2147483647, (request->>'plannedId')::bigint),

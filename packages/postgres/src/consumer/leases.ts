@@ -141,11 +141,14 @@ export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
   return { ...burial, lease: { ...burial.lease, stored }, error: undefined }
 }
 
-export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): SettlementRow {
+export function rowOfSettlement(
+  { name, settings }: ConsumerContext,
+  settlement: Settlement,
+): SettlementRow {
   const { lease, action, attempts, delayMs, error, stack, deadLetter } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
-  const givenUp = { ...name, attempts, error, stack }
+  const givenUp = { ...name, attempts, error, stack, isNamed: settings.deadLetter !== undefined }
   const { attributes, isDefaultLetter } = deadLetterPart(eventOf(lease), deadLetter, givenUp)
   const [, , metadata, , , originTopics, originIds] = rowOf(attributes![0], 0, 0)
   const isWhole = !isRedacted(lease.stored.attributes)

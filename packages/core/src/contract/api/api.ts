@@ -367,7 +367,7 @@ export interface EventLogApi extends RetryApi {
   /**
    * Replaces a topic's retention; null keeps all events. The log enforces retention periodically, by default every
    * minute. A topic without events gets the retention with its first event. For a `TOPIC/dead-letters`, null is stored
-   * as the largest `count`, so that it stops following its topic.
+   * as the largest `count`, so that it stops following its topic. That topic's `ageMs` and `bytes` make it follow again.
    *
    * @example
    * // Permanently remove events once they are 30 days old.

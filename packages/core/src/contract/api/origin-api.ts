@@ -11,7 +11,7 @@ export interface DeadLetterOrigin {
   readonly attempts: number
   /** Only for a consumer of several topics: the name that stands for them; see `CursorApi.topic`. */
   readonly consumerTopics?: string | undefined
-  /** True for a dead letter in the `TOPIC/dead-letters` of its event, which lasts as a part of that topic. Missing from release 0.14. */
+  /** True for a dead letter in the `TOPIC/dead-letters` of its event, which lasts as a part of that topic. Missing from release 0.14, and if a consumer of several topics has the option `deadLetter`. */
   readonly isDefault?: true | undefined
   /** Why the last attempt failed. Missing if the program gave no reason. */
   readonly error?: string | undefined

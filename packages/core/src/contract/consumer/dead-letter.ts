@@ -18,6 +18,8 @@ interface GivenUp {
   error: string | undefined
   /** The letter keeps it only together with `error`. */
   stack?: string | undefined
+  /** True if the consumer has the option `deadLetter`. */
+  isNamed?: boolean
 }
 
 /** The errors of dead letters whose last attempt had no nack. */
@@ -30,7 +32,9 @@ export function noAckText(timeoutMs: number): string {
 /** The append that sets an event aside, with its type, its tags and its metadata. */
 export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): AppendPart {
   const { consumer, topics, attempts, error, stack } = given
-  const isDefault = topic === letterTopicOf(event.topic) || undefined
+  // The letters of other topics must not come under the retention of this one.
+  const isShared = given.isNamed === true && isOverSeveral(topics)
+  const isDefault = (!isShared && topic === letterTopicOf(event.topic)) || undefined
   const { deadLetter: before, ...metadata } = event.metadata ?? {}
   const origin: DeadLetterOrigin = {
     topic: event.topic,

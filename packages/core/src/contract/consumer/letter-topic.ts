@@ -1,6 +1,6 @@
 /**
  * The topic that gets the dead letters of a consumer without the option `deadLetter`. It is a part of its source, unless
- * it has a retention of its own. Two values of `count` that no topic reaches mark which of the two applies.
+ * somebody has given it other limits or lifted its retention. Two values of `count` that no topic reaches serve as marks.
  */
 import type { BasicLogApi } from '../api/api.js'
 import type { Retention } from '../api/topic-api.js'
@@ -13,7 +13,7 @@ import { nameBytesMax } from '../limits.js'
 import { type StarLog, checkLookUp, literally } from '../read/star-topics.js'
 import { bytesOfText } from '../text/utf8.js'
 
-/** Somebody has set or lifted the retention, so the topic follows no source. */
+/** Somebody has lifted the retention, so the topic follows no source. */
 const liftedMark = Number.MAX_SAFE_INTEGER
 
 /** All events of the topic follow its source, also those without `isDefault`. Release 0.14 knows this mark too. */
@@ -51,16 +51,9 @@ export function followsSource(letters: Retention | null, source: Retention | nul
   return ageMs === source?.ageMs && bytes === source?.bytes
 }
 
-/** What a log stores for `setRetention`. With a `count`, nobody can take it for a copy. */
+/** A lifted retention of dead letters needs a mark, because nothing else tells it from none. */
 export function retentionToStore(topic: string, retention: Retention | null): Retention | null {
-  if (!isLetterTopic(topic)) return retention
-  const { count = liftedMark } = retention ?? {}
-  return { ...retention, count: count < followingMark ? count : liftedMark }
-}
-
-/** What `describe` returns. A lifted retention keeps its `count`, because nothing else tells it from none. */
-export function describedRetention(stored: Retention | null): Retention | null {
-  return withoutMark(stored) ?? (stored?.count === liftedMark ? stored : null)
+  return retention ?? (isLetterTopic(topic) ? { count: liftedMark } : null)
 }
 
 /** A retention as people should see it. */

@@ -1,6 +1,5 @@
 import type { TopicDescription } from '../../contract/api/topic-api.js'
 import { dateOf } from '../../contract/clock.js'
-import { describedRetention } from '../../contract/consumer/letter-topic.js'
 import { damagedRangeOf, topicNotFoundError } from '../../contract/errors.js'
 import { type KeyRange, compareBytes } from '../store/keyspace.js'
 import {
@@ -80,7 +79,7 @@ export async function describeTopic(store: Store, state: TopicState): Promise<To
     count: first === undefined ? 0 : lastSequence - first.sequence + 1,
     bytes: first === undefined ? 0 : bytes - trimmed.bytes - first.trimmedBytes,
     ...(trimmed.sequence > 0 && { trimmedThrough: new Date(latestTrimmedMs(trimmed)) }),
-    retention: describedRetention(state.record?.retention ?? null),
+    retention: state.record?.retention ?? null,
   }
 }
 

@@ -1,4 +1,5 @@
 /** Gives each event of a consumer to an instance that waits and wants it. */
+import { letterTopicOf } from '../../../contract/consumer/letter-topic.js'
 import { unwantedEventText } from '../../../contract/arguments/dead-letter-refusals.js'
 import {
   type InstanceOptions,
@@ -197,7 +198,9 @@ export class Dispatcher {
         .catch(() => undefined)
     } else if (isUnwanted && (isReplay || maxAttempts !== Infinity)) {
       const attempts = Math.max(attempt - 1, 1)
-      this.#group.bury(next, letterTopic, attempts, unwantedEventText).catch(() => undefined)
+      const isDefault = deadLetter === undefined && letterTopic === letterTopicOf(next.event.topic)
+      const named = isDefault ? undefined : letterTopic
+      this.#group.bury(next, named, attempts, unwantedEventText).catch(() => undefined)
     } else this.#group.unsettled.park(next)
   }
 }

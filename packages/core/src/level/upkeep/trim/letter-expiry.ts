@@ -5,16 +5,14 @@
  * goes only for the age of its original or for the limit of bytes.
  *
  * An event without `isDefault`, such as a letter of release 0.14, goes only if `followsSource` holds, and only for its own age
- * or for the limit of bytes. An imported letter has no known original, so its own age and id count.
+ * or for the limit of bytes. An imported letter has no known original, so its own age and id count. The same applies to
+ * the letter of another topic. Every open letter has its hold.
  */
 import type { DeadLetterOrigin } from '../../../contract/api/dead-letter-api.js'
+import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { Retention, TrimResult } from '../../../contract/api/topic-api.js'
-import { isLetterTopic, sourceOf } from '../../../contract/arguments/letter-names.js'
-import {
-  followingMark,
-  followsSource,
-  letterTopicOf,
-} from '../../../contract/consumer/letter-topic.js'
+import { sourceOf } from '../../../contract/arguments/letter-names.js'
+import { followsSource, letterTopicOf } from '../../../contract/consumer/letter-topic.js'
 import { originMsOf, originOf } from '../../../contract/format/dead-letter-origin.js'
 import { isRedacted } from '../../../contract/format/redaction-mark.js'
 import { isGoetheError } from '../../../contract/errors.js'
@@ -27,6 +25,7 @@ import { SameNameCursors } from '../../cursor/same-name-cursors.js'
 import type { Effect } from '../../history/span-writer.js'
 import type { TrimContext } from '../trim-context.js'
 import { firstReplayHold } from '../trim-holds.js'
+import { limitsOf } from './following-letters.js'
 import { openLetterTest } from './lost-letters.js'
 import { retentionOf } from './retention.js'
 import type { RemovalContext } from './trim-queue.js'
@@ -43,6 +42,8 @@ export interface LetterBounds {
   readonly holdBoundId: bigint
   /** For a preview: the originals up to this id count as gone, and their topic as one with this retention. */
   readonly planned?: { readonly throughId: bigint; readonly retention?: Retention }
+  /** For a preview: the letters count as following their topic. */
+  readonly willFollow?: boolean
 }
 
 export interface LetterExpiry extends LetterBounds {
@@ -82,7 +83,7 @@ export async function letterHolderOf(
   for await (const event of context.readUpToDamage(topic, undefined, 0n)) {
     const origin = isOpen(event) ? originOf(event) : undefined
     if (origin?.topic !== source) continue
-    if (await isHeld(cursors, origin, BigInt(origin.id) > context.holdBoundId()))
+    if (await isHeld(cursors, origin, holdStartOf(event, origin) > context.holdBoundId()))
       return origin.consumer
   }
   return undefined
@@ -92,7 +93,7 @@ export async function letterHolderOf(
 export async function findExpiredLetters(
   context: TrimContext,
   topic: string,
-  { before, time, holdBoundId, planned }: LetterBounds,
+  { before, time, holdBoundId, planned, willFollow }: LetterBounds,
 ): Promise<{ throughId: bigint; isWaiting: boolean }> {
   const { bytes, trimmed, record } = await context.states.load(topic)
   const cursors = new SameNameCursors(context)
@@ -111,7 +112,8 @@ export async function findExpiredLetters(
       const origin = found && letterTopicOf(found.topic) === topic ? found : undefined
       // The name of the topic may have a hash for the end of its source's.
       source ??= await describeSource(context, origin?.topic ?? sourceOf(topic), topic, planned)
-      if (record?.retention && !source.isFollowed) break
+      const isFollowed = willFollow === true || source.isFollowed
+      if (record?.retention && !isFollowed) break
       const id = BigInt(origin?.id ?? 0)
       const isDeleted = source.createdId === undefined || id < source.createdId
       if (!isDeleted && id > source.trimmedId) break
@@ -121,16 +123,17 @@ export async function findExpiredLetters(
       const isPart =
         origin?.isDefault === true || (origin && isDeleted && isRedacted(event.attributes))
       // A trim of the source removes only letters.
-      const mayGo = isPart || (source.isFollowed && (origin ?? time) !== undefined)
+      const mayGo = isPart || (isFollowed && (origin ?? time) !== undefined)
       const isExpired =
         isBeyondBytes ||
         (isPart && !isDeleted
           ? isOld(id, originMsOf(origin!))
           : isOld(event.id, carriedMs(event.attributes)))
-      const isYoung = !isBeyondBytes && (isDeleted ? event.id : id) > holdBoundId
+      const holdStart = origin && !isDeleted ? holdStartOf(event, origin) : event.id
+      const isYoung = !isBeyondBytes && holdStart > holdBoundId
       const goes =
-        origin && isOpen(event)
-          ? isExpired && !(await isHeld(cursors, origin, isYoung))
+        found && isOpen(event)
+          ? isExpired && !(await isHeld(cursors, found, isYoung))
           : isExpired || isPart
       if (!mayGo || !goes) return { throughId, isWaiting: true }
       throughId = event.id
@@ -165,11 +168,9 @@ async function describeSource(
   return { createdId: record?.createdId, trimmedId, limits, isFollowed }
 }
 
-/** The retention of a topic, or else that of the topic of which it is a part. */
-async function limitsOf(context: TrimContext, topic: string): Promise<Retention> {
-  const own = await retentionOf(context, topic)
-  if (own !== null && own.count !== followingMark) return own
-  return isLetterTopic(topic) ? await limitsOf(context, sourceOf(topic)) : {}
+/** The id from which a bounded hold counts. A letter with a time of its own was imported, so its origin has an id of another log. */
+function holdStartOf(letter: LogEvent, origin: DeadLetterOrigin): bigint {
+  return carriedMs(letter.attributes) === undefined ? BigInt(origin.id) : letter.id
 }
 
 /** Bounded holds keep only a letter that `isYoung`. */

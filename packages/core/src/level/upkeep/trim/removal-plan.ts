@@ -14,6 +14,7 @@ import { redactionsPrefix } from '../../store/erasure-records.js'
 import { within } from '../../store/keyspace.js'
 import { blockAt } from '../../store/stored-entry.js'
 import type { TrimContext } from '../trim-context.js'
+import { wouldFollow } from './following-letters.js'
 import { type LetterBounds, findExpiredLetters } from './letter-expiry.js'
 import { type ByteSearch, beyondRetention, keptBounds } from './retention-bounds.js'
 import { allowedEnd } from './trim.js'
@@ -39,6 +40,8 @@ export async function planOfRetention(
   topic: string,
   retention: Retention,
 ): Promise<RemovalPlan> {
+  if (await wouldFollow(context, topic, retention))
+    return planOfFollowing(context, time, topic, retention)
   const { ageMs } = retention
   let start = await nearEndOfBytes(context, await context.states.load(topic), retention)
   const search = () =>
@@ -62,6 +65,23 @@ export async function planOfRetention(
   const planned = { throughId: endId, retention }
   const letters = { time, holdBoundId: time.idOfAge(boundedHoldMs), planned }
   return { throughId: endId, dueId, heldBy, before, ...(await restOfPlan(context, topic, letters)) }
+}
+
+/** For dead letters that get the limits of their topic. */
+async function planOfFollowing(
+  context: TrimContext,
+  time: RetentionTime,
+  topic: string,
+  retention: Retention,
+): Promise<RemovalPlan> {
+  const bounds = { time, holdBoundId: time.idOfAge(boundedHoldMs) }
+  const { throughId: dueId } = await findExpiredLetters(context, topic, {
+    ...bounds,
+    willFollow: true,
+  })
+  const { endId: throughId, heldBy } = await allowedEnd(context, topic, dueId, bounds.holdBoundId)
+  const rest = await restOfPlan(context, topic, { ...bounds, planned: { throughId, retention } })
+  return { throughId, dueId, heldBy, before: undefined, ...rest }
 }
 
 async function restOfPlan(
