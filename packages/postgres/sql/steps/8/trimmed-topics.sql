@@ -1,0 +1,3 @@
+-- `trimmed_topic` must not pass the topics that have only had redactions.
+create index trimmed_topics on goethe.removals (topic)
+where not is_deleted and removed_id > 0 and right(topic, 13) <> '/dead-letters';
