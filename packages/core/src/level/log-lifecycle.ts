@@ -134,14 +134,8 @@ export class LogLifecycle {
   }
 }
 
-async function keptIn<Result>(
-  calls: Set<Promise<unknown>>,
-  call: Promise<Result>,
-): Promise<Result> {
+/** Not an async function, whose frame would push the program's own call out of an error's stack. */
+function keptIn<Result>(calls: Set<Promise<unknown>>, call: Promise<Result>): Promise<Result> {
   calls.add(call)
-  try {
-    return await call
-  } finally {
-    calls.delete(call)
-  }
+  return call.finally(() => calls.delete(call))
 }
