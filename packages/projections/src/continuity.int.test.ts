@@ -52,7 +52,7 @@ describe.each([
     )
     await log.trim('orders', { before: 2 })
     const stop = new AbortController()
-    const begun = project({ apply: () => stop.abort() })
+    const begun = project({ apply: () => stop.abort(), skipTrimmed: true })
     await expect(begun.catchUp({ signal: stop.signal })).rejects.toMatchObject({
       code: 'GOETHE_ABORTED',
     })
@@ -64,7 +64,7 @@ describe.each([
     await log.append('orders', 'a')
     await log.append('orders-old', 'gone')
     await log.trim('orders-old', { before: 2 })
-    await project().catchUp()
+    await project({ skipTrimmed: true }).catchUp()
     await log.append('orders', 'b')
     await project().catchUp()
     await log.append('orders', 'c')

@@ -64,7 +64,7 @@ describe('import', () => {
   })
 
   test('--resume refuses another input', async () => {
-    const other = lines.map((line) => line.replace('"parents":', '"parents": '))
+    const other = lines.map((line) => line.replace('"parents":', '"children":'))
     await goethe(['import', ...fields], { input: other.slice(0, 100).join('\n') })
     const { code, stderr } = await goethe(['import', file, ...fields, '--resume'])
     expect(code).toBe(1)

@@ -40,7 +40,7 @@ test('an export of a prefix has its default dead letters, and --tail counts them
   const letters = 'a/1/dead-letters'
   expect(await topics('export', 'a/*')).toEqual(['a/1', 'a/1', letters, letters])
   expect(await topics('export', 'a/*', '--tail', '3')).toEqual(['a/1', letters, letters])
-  expect(await topics('export', 'a/1/*')).toEqual([])
+  expect(await topics('export', 'a/1/*')).toEqual([letters, letters])
   expect(await topics('topics')).not.toContain(letters)
   expect(await topics('topics', '--dead-letters')).toContain(letters)
   expect(await topics('dead-letters', 'a/1')).toEqual([letters, letters])

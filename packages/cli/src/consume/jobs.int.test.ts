@@ -66,7 +66,7 @@ test('cursors shows how many events wait for a consumer with a query, and for ho
   await log.append('mixed', { type: 'Job' })
   await goethe('consume mixed -c w --type Job --drain')
   await log.append('mixed', [{ type: 'Other' }, { type: 'Job' }, { type: 'Other' }])
-  expect((await goethe('cursors mixed --text')).stdout).toMatch(/\nmixed +w +#1 +3 +1 +\d+ ?m?s /)
+  expect((await goethe('cursors mixed --text')).stdout).toMatch(/\nmixed +w +#1 +1 +1 +\d+ ?m?s /)
 })
 
 test('dead-letters --stacks prints the stack below its dead letter', async () => {

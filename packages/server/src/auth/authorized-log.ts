@@ -223,7 +223,10 @@ class AuthorizedLog implements ServedLog {
   }
 
   async topics(options?: TopicsOptions): Promise<string[]> {
-    const patterns = patternsWithLetters(this.#grants, seesTopics)
+    const patterns = (options?.deadLetters ? patternsWithLetters : patternsOf)(
+      this.#grants,
+      seesTopics,
+    )
     return selectedTopicPage(
       options,
       (page) => topicsWithin(this.#log, patterns, { ...page, deadLetters: true }),

@@ -112,6 +112,12 @@ const questions: Record<string, ReturnType<typeof needs>> = {
   setRetention: needs('admin', (topic) => [
     create(m.SetRetentionRequestSchema, { topic, retention: { count: 1n } }),
   ]),
+  previewRemoval: needs('read', (topic) => [
+    create(m.PreviewRemovalRequestSchema, {
+      topic,
+      removal: { case: 'before', value: positionToMessage(1n) },
+    }),
+  ]),
   trimTopic: needs('admin', (topic) => [
     create(m.TrimTopicRequestSchema, { topic, before: positionToMessage(1n) }),
   ]),
@@ -429,7 +435,8 @@ onEachStore(({ startLimitedServer }) => {
           ['describeConsumer', 'listCursors', 'reportProjection', 'setHold'].includes(name),
         )
         expect(await isAllowed(name, message, tokenWithNothing)).toBe(false)
-        expect(await isAllowed(name, message, tokenWithOnly(right))).toBe(true)
+        // A preview names holders, so its caller must also see the topic's cursors.
+        expect(await isAllowed(name, message, tokenWithOnly(right))).toBe(name !== 'previewRemoval')
       },
     )
 

@@ -94,6 +94,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'DELETE /v1/topics/{topic}/retention': needs('admin', (topic) => [
     ['DELETE', `/v1/topics/${topic}/retention`],
   ]),
+  'GET /v1/topics/{topic}/removal-preview': needs('read', (topic) => [
+    ['GET', `/v1/topics/${topic}/removal-preview?before=seq:1`],
+  ]),
   'POST /v1/topics/{topic}/trim': needs('admin', (topic) => [
     ['POST', `/v1/topics/${topic}/trim`, { before: 'seq:1' }],
   ]),
@@ -443,7 +446,9 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
         route === 'POST /v1/projections/report'
       expect(await isAllowed(question, tokenWithout(right))).toBe(isForAdmins)
       expect(await isAllowed(question, tokenWithNothing)).toBe(false)
-      expect(await isAllowed(question, tokenWithOnly(right))).toBe(true)
+      // A preview names holders, so its caller must also see the topic's cursors.
+      const needsMore = route.endsWith('/removal-preview')
+      expect(await isAllowed(question, tokenWithOnly(right))).toBe(!needsMore)
     })
 
     test.each(open)('%s needs no right', async (route) => {
