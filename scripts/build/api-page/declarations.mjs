@@ -53,7 +53,6 @@ function describe(node) {
       .flatMap(({ members }) => [...members])
       // This leaves out constructors, `#private` members and symbols.
       .filter(({ name }) => name !== undefined && ts.isIdentifier(name))
-      .filter((member) => !ts.getJSDocTags(member).some(({ tagName }) => tagName.text === 'internal'))
       .map(describe),
   }
 }

@@ -1,6 +1,11 @@
 /** Hand-written codec for the condition `unless` of an append. */
 import type { ConflictingEvents, EventQueryItem, ReadTopics, TopicSelector } from '@goethe/core'
-import { type CheckedConflict, isTopicList, topicsArgument } from '@goethe/core/internal'
+import {
+  type CheckedConflict,
+  isTopicList,
+  needsAllKey,
+  topicsArgument,
+} from '@goethe/core/internal'
 import type { MessageReader } from '../fields/message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize } from '../fields/message-writer.js'
 import { itemFromMessage, itemsOfQuery } from '../convert/event-query.js'
@@ -18,6 +23,7 @@ const fields = {
 /** A ConflictingEvents message. */
 export interface SentConflict extends ConflictingEvents {
   match: readonly EventQueryItem[] | undefined
+  [needsAllKey]?: true
 }
 
 export function conflictToSend({
@@ -30,7 +36,7 @@ export function conflictToSend({
     match: itemsOfQuery(query),
     in: topicsArgument(selector),
     after,
-    ...(needsAll && { needsAll }),
+    ...(needsAll && { [needsAllKey]: true }),
   }
 }
 
@@ -42,7 +48,7 @@ export function conflictSize({
   match = [],
   in: topics,
   after = 0n,
-  needsAll,
+  [needsAllKey]: needsAll,
 }: SentConflict): number {
   let size = (after === 0n ? 0 : 9) + (needsAll ? 2 : 0)
   for (const item of match) size += bytesFieldSize(itemSize(item))
@@ -61,7 +67,7 @@ export function writeConflict(writer: MessageWriter, conflict: SentConflict): vo
     else writer.textField(prefix, topics.prefix)
   }
   if (after !== 0n) writer.fixed64Field(fields.after, after)
-  if (conflict.needsAll) writer.varint(fields.needsAll).varint(1)
+  if (conflict[needsAllKey]) writer.varint(fields.needsAll).varint(1)
 }
 
 /**
@@ -92,7 +98,8 @@ export function readConflict(
   const outer = reader.enter()
   // A copy for each part would take quadratic time.
   const match = (before?.match ?? []) as EventQueryItem[]
-  let { in: topics, after = 0n, needsAll } = before ?? {}
+  let { in: topics, after = 0n } = before ?? {}
+  let needsAll = before?.[needsAllKey] === true
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.match) match.push(itemFromMessage(readItem(reader)))
     else if (tag === fields.topics) topics = readSelector(reader, topics)
@@ -105,7 +112,7 @@ export function readConflict(
     match: match.length === 0 ? undefined : match,
     in: topics,
     after,
-    ...(needsAll && { needsAll }),
+    ...(needsAll && { [needsAllKey]: true }),
   }
 }
 

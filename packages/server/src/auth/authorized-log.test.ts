@@ -333,7 +333,12 @@ describe('a log restricted to the rights of an identity', () => {
             const { log, calls } = recordingLog()
             const mine = authorized(log, { name: 'me', grants })
             const error = await outcomeOf(mine, one)
-            const missing = one.needs.find((need) => !isGranted(grants, need))
+            // A preview names holders, which an administrator sees too.
+            const isWaived = ([right, topic]: Need): boolean =>
+              method === 'previewRemoval' &&
+              right === 'consume' &&
+              isGranted(grants, ['admin', topic])
+            const missing = one.needs.find((need) => !isGranted(grants, need) && !isWaived(need))
             if (missing === undefined) {
               expect(error, `${method} ${a} ${b}`).toBeUndefined()
               expect(calls).toHaveLength(1)

@@ -1,3 +1,4 @@
+// Isolated: it emits `beforeExit`, and counts the listeners of the process.
 import { mkdtempDisposable } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

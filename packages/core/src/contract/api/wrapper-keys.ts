@@ -47,3 +47,6 @@ export interface ServedLayer<Log> {
   /** Applies the wrapper to the log of the server's callers. */
   wrap(log: Log): Log
 }
+
+/** In the `unless` of a command that needs all events; see `completeness.ts`. A log of release 0.14 ignores a symbol. */
+export const needsAllKey: unique symbol = Symbol.for('goethe.needsAll')

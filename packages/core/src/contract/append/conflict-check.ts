@@ -1,4 +1,5 @@
 import type { ConflictingEvents } from '../api/append-api.js'
+import { needsAllKey } from '../api/wrapper-keys.js'
 import { checkOptions } from '../arguments/arguments.js'
 import { checkQuery } from '../arguments/event-query.js'
 import { describeValue } from '../arguments/names.js'
@@ -8,8 +9,7 @@ import type { CheckedConflict } from './append-part.js'
 
 /** Throws ArgumentError for a wrong `unless`. `topic` is the default of its `in`. */
 export function checkConflict(topic: string, conflict: ConflictingEvents): CheckedConflict {
-  const { needsAll, ...given } = conflict ?? {}
-  checkOptions(needsAll === undefined ? conflict : given, ['match', 'in', 'after'])
+  checkOptions(conflict, ['match', 'in', 'after'])
   const { match, in: topics = topic, after = 0n } = conflict
   if (typeof after !== 'bigint' || after < 0n) {
     throw new ArgumentError(
@@ -21,7 +21,7 @@ export function checkConflict(topic: string, conflict: ConflictingEvents): Check
     query: checkQuery(match),
     after: atMostBeyond(after),
   }
-  return needsAll === true ? { needsAll, ...checked } : checked
+  return needsAllKey in conflict ? { needsAll: true, ...checked } : checked
 }
 
 /**

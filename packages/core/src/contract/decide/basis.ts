@@ -12,6 +12,7 @@ import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics, TimeInput } from '../api/read-api.js'
 import { checkReadable } from '../arguments/awaited-log.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
+import { needsAllKey } from '../api/wrapper-keys.js'
 import { exactTime } from '../arguments/exact-position.js'
 import { pointOfText } from '../arguments/history-point.js'
 import { unitMistake } from '../arguments/id-unit.js'
@@ -273,7 +274,7 @@ export class Basis<State> {
     const expect = isEmpty ? 'empty' : ownId === 0n ? undefined : 'exists'
     const topics = this.options.in
     const unless = this.#appendNeedsAll
-      ? { match, in: topics, after, needsAll: true }
+      ? { match, in: topics, after, [needsAllKey]: true }
       : { match, in: topics, after }
     return { expect, unless, schedule, unschedule, signal }
   }
