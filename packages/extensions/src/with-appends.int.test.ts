@@ -120,7 +120,6 @@ describe.skipIf(!hasPostgres)('a transaction of a log in PostgreSQL', () => {
       ...(await traced.scheduled('orders')),
     ]
     const metadata = {
-      schemafields: '0:',
       schemaoutput: expect.any(String),
       traceparent: expect.stringContaining(traceId),
     }
