@@ -126,6 +126,8 @@ test.for([
   [(row: any) => ({ wh: Number(row.wh), id: row.id, at: row.at }), 'is already', '--resume'],
   [(row: any) => ({ ...row, wh: row.wh.trim() }), 'is already', '--resume --allow-changed'],
   [(row: any) => ({ wh: Number(row.wh) }), 'may be imported', '--resume --allow-changed'],
+  [(row: any) => ({ ...row, wh: Math.round(row.wh) }), 'may be', '--resume --allow-changed'],
+  [(row: any) => ({ ...row, wh: Math.floor(row.wh) }), 'may be', '--resume --allow-changed'],
   [(row: any) => ({ ...row, at: new Date(row.at) }), 'may be imported', '--resume --allow-changed'],
 ] as const)('the output of a schema is not imported twice (%#)', async ([change, fault, more]) => {
   await serveSchema((row) => ({ value: change(row) }))

@@ -9,6 +9,9 @@ class Decimal {
   /** Without zeros at either end. */
   readonly digits: string
   readonly text: string
+  /** The number of digits after the decimal mark. */
+  readonly #places: number
+  readonly #value: number
 
   constructor(json: string) {
     const [, sign, whole, fraction = '', exponent = '0'] =
@@ -17,6 +20,14 @@ class Decimal {
     this.digits = all.replace(/(?<!0)0+$/, '')
     const power = Number(exponent) + all.length - fraction.length
     this.text = all === '' ? '0' : `${sign}${this.digits}e${power}`
+    this.#places = all === '' ? 0 : Math.max(this.digits.length - power, 0)
+    this.#value = Number(json)
+  }
+
+  /** Whether the other number is this one, or this one rounded up or down. */
+  roundsTo(other: Decimal): boolean {
+    if (this.#places <= other.#places) return this.text === other.text
+    return Math.abs(this.#value - other.#value) < 10 ** -other.#places
   }
 }
 
@@ -46,10 +57,13 @@ export function isSameValue(one: unknown, other: unknown): boolean {
 
 /**
  * Whether two values disagree in a part that both have. Members of only one of them, values of different kinds, the case of
- * letters and outer white space show nothing, because a schema often changes them. Nor does the text of a Date.
+ * letters, outer white space and rounding show nothing, because a schema often changes them. Nor does the text of a Date.
  */
 export function contradicts(given: unknown, stored: unknown): boolean {
-  if (stored instanceof Decimal) return numbersOf(given).length > 0 && !isSameValue(given, stored)
+  if (stored instanceof Decimal) {
+    const readings = numbersOf(given)
+    return readings.length > 0 && !readings.some((number) => number.roundsTo(stored))
+  }
   if (typeof given !== typeof stored || given instanceof Decimal) return false
   if (typeof given === 'string' && typeof stored === 'string')
     return given.trim().toLowerCase() !== stored.trim().toLowerCase() && !dateJson.test(stored)
