@@ -1,6 +1,8 @@
 /** Plain cursors from which a trim takes unhandled events. */
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { CursorApi, CursorOptions } from '../src/contract/api/cursor-api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
+import type { EventReader } from '../src/contract/api/read-api.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound, copyLog, sequences } from './support.js'
@@ -8,6 +10,15 @@ import { assertSound, copyLog, sequences } from './support.js'
 const refused = 'GOETHE_EVENT_NOT_FOUND'
 const order = { type: 'Placed', tags: ['shop:1'] }
 const view = { type: 'Viewed', tags: ['shop:2'] }
+
+const collectors: Record<string, (reader: EventReader) => Promise<LogEvent[]>> = {
+  'an array': (reader) => reader.toArray(),
+  async 'a loop'(reader) {
+    const events: LogEvent[] = []
+    for await (const event of reader) events.push(event)
+    return events
+  },
+}
 
 export function overtakenCursorTests({ group, test }: Suite): void {
   for (const [kind, topics, match] of [
@@ -101,16 +112,44 @@ export function overtakenCursorTests({ group, test }: Suite): void {
         assertEqual([got, code], code === undefined ? [[1, 2, 3, 4], code] : [[1], refused])
       })
 
-      test('never skips an event of a long backlog', { cost: 'long' }, async ({ log }) => {
-        for (let count = 0; count < 30; count++) await log.append('orders', Array(100).fill(order))
-        const got: number[] = []
-        const read = async (): Promise<void> => {
-          for await (const { sequence } of open(log).read())
-            if (got.push(sequence) === 1) await log.trim('orders', { before: 2950 })
-        }
-        const code = await read().catch((error: { code: string }) => error.code)
-        assertEqual([got.at(-1), code], [got.length, got.length === 3000 ? undefined : refused])
-      })
+      for (const [way, collect] of Object.entries(collectors)) {
+        test(`rejects if a trim of everything precedes the first fetch of ${way}`, async ({
+          log,
+        }) => {
+          await log.append('orders', [order, order])
+          let isTrimmed = false
+          // A new cursor makes this call between its takeover and its first fetch.
+          const cursor = Object.assign(open(log), {
+            async startsAnew() {
+              await log.trim('orders', { before: 'end' })
+              isTrimmed = true
+              return false
+            },
+          })
+          const got = await collect(cursor.read()).then(
+            sequences,
+            (error: { code: string }) => error.code,
+          )
+          assert(isTrimmed, 'The trim has not come during the read')
+          // A server may have sent the events with the takeover.
+          assertEqual(got, Array.isArray(got) ? [1, 2] : refused)
+        })
+      }
+
+      for (const before of [2950, 'end'] as const) {
+        const title = `never skips an event of a long backlog that is trimmed before ${before}`
+        test(title, { cost: 'long' }, async ({ log }) => {
+          for (let count = 0; count < 30; count++)
+            await log.append('orders', Array(100).fill(order))
+          const got: number[] = []
+          const read = async (): Promise<void> => {
+            for await (const { sequence } of open(log).read())
+              if (got.push(sequence) === 1) await log.trim('orders', { before })
+          }
+          const code = await read().catch((error: { code: string }) => error.code)
+          assertEqual([got.at(-1), code], [got.length, got.length === 3000 ? undefined : refused])
+        })
+      }
 
       test('still rejects in a restored log', { needs: ['transfer'] }, async (subject) => {
         await overtake(subject.log, 0)

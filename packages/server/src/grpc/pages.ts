@@ -27,7 +27,7 @@ type PageRequest = Pick<messages.PageRequest, 'number' | 'read' | 'load'>
 /** Returns the fields about the page of OpenCursorResponse. */
 export async function cursorPage(
   call: StreamCall,
-  { topic, consumer, match, pageLimit }: messages.OpenCursorRequest,
+  { topic, consumer, match, pageLimit, skipTrimmed }: messages.OpenCursorRequest,
   after: bigint,
 ): Promise<Pick<messages.OpenCursorResponse, 'page' | 'pageIsChecked'>> {
   const read: messages.ReadRequest = {
@@ -44,13 +44,9 @@ export async function cursorPage(
   }
   if (pageLimit) read.limit = pageLimit
   const page = await pageOf(call, { number: 0n, read, load: false })
-  // The client sees a gap in one whole topic itself.
-  const needsCheck =
-    page.read.ranges.length > 0 &&
-    (match.length > 0 || topicsOfCursor(topic) !== topic || topic === '*')
-  const cursor = needsCheck
-    ? call.log.cursor(topic, consumer, { match: queryFromMessage(match) })
-    : undefined
+  const cursor = skipTrimmed
+    ? undefined
+    : call.log.cursor(topic, consumer, { match: queryFromMessage(match) })
   // After a failure, the client asks itself.
   const pageIsChecked = (await cursor?.missedTo().catch(() => undefined)) === 0n
   return { page: eventLogMethods.readPages.response.encode([page]), pageIsChecked }

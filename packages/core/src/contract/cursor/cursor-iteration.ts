@@ -203,7 +203,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
       this.#reopen()
       return await this.#readAll()
     }
-    const gap = await this.#watch?.(all, this.#isCovered)
+    const gap = await this.#check(all, all.length < this.#left)
     if (gap !== undefined) throw gap.error
     const events = this.#withoutSkipped(all)
     if (events.length === all.length || all.length < this.#left) return events
@@ -211,8 +211,14 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
     return await this.#addRest(events)
   }
 
-  get #isCovered(): boolean {
-    return (this.#reader as Partial<Reader>).isCovered?.() === true
+  /** `isShort` is true if the plain reader has ended before the limit. That is also so if this iteration has closed it. */
+  #check(events: readonly LogEvent[], isShort: boolean): ReturnType<GapWatch> {
+    const isStopped =
+      this.hasEnded ||
+      this.#pendingSeek !== undefined ||
+      (this.#read.follow && this.#fencedBy !== undefined)
+    const isCovered = (this.#reader as Partial<Reader>).isCovered?.() === true
+    return this.#watch?.(events, { isCovered, isLast: isShort && !isStopped })
   }
 
   #beforeEnd(events: LogEvent[]): LogEvent[] {
@@ -265,7 +271,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
         if (this.#gap !== undefined) throw this.#gap.error
         this.#batches ??= this.#reader.batches() as EventBatches
         events = (await this.#batches.next()).value ?? []
-        this.#gap = await this.#watch?.(events, this.#isCovered)
+        this.#gap = await this.#check(events, events.length === 0 && this.#left > 0)
         if (this.#gap?.intactCount === 0) continue
         if (this.#gap !== undefined) events = events.slice(0, this.#gap.intactCount)
         const isEnd = events.length === 0

@@ -8,6 +8,8 @@
  * A read that has begun checks each batch here. Sequences have no gaps, so a reader of one topic without a query sees
  * a loss in its next event, at no cost. Any other reader asks the log after it has fetched the batch. If a trim has
  * taken an event that the program has not got, it stops: nothing tells whether the batch is from before that trim.
+ *
+ * No next event shows a trim that has left none. So every read also asks when it runs out of events.
  */
 import type { BasicLogApi } from '../api/api.js'
 import type { CursorApi, EventReference } from '../api/cursor-api.js'
@@ -19,11 +21,18 @@ import { damageBefore } from '../read/damage-before.js'
 import { lossCheckRetryMs } from '../tuning.js'
 import { missedEventsError } from './cursor-errors.js'
 
-/** Gets the events of one read in their order. It returns a promise if it asks the log. See `Reader` for `isCovered`. */
+/** Gets the events of one read in their order. It returns a promise if it asks the log. */
 export type GapWatch = (
   events: readonly LogEvent[],
-  isCovered?: boolean,
+  fetch: Fetch,
 ) => Promise<Gap | undefined> | undefined
+
+export interface Fetch {
+  /** See `Reader`. */
+  readonly isCovered: boolean
+  /** True if the log has had no further event for the read. */
+  readonly isLast: boolean
+}
 
 export interface Gap {
   readonly error: GoetheError
@@ -58,13 +67,13 @@ export function watchGaps(log: WatchedLog, read: WatchedRead): GapWatch | undefi
 
 function watchSequences(log: WatchedLog, read: WatchedRead): GapWatch {
   let previous = read.start
-  return (events) => {
-    const last = events.at(-1)
-    if (last === undefined) return undefined
+  return (events, { isCovered, isLast }) => {
     const before = previous
-    previous = last
+    const last = (previous = events.at(-1) ?? previous)
     const hasGap = last.sequence - before.sequence > events.length
-    return hasGap ? explainGap(log, read, before, events) : undefined
+    const gap = hasGap ? explainGap(log, read, before, events) : undefined
+    if (!isLast || isCovered || read.skipTrimmed) return gap
+    return Promise.resolve(gap).then((found) => found ?? lossAfter(read, last.id))
   }
 }
 
@@ -93,18 +102,19 @@ async function explainGap(
 }
 
 function watchTrims(read: WatchedRead): GapWatch {
-  const { cursor } = read
   let lastId = read.start.id
-  const ask = async (afterId: bigint): Promise<Gap | undefined> => {
-    if ((await answerOf(read, () => cursor.missedTo())) <= afterId) return undefined
-    return { error: missedEventsError(cursor), intactCount: 0 }
-  }
-  return (events, isCovered) => {
-    if (events.length === 0) return undefined
+  return (events, { isCovered, isLast }) => {
+    if (events.length === 0 && !isLast) return undefined
     const afterId = lastId
-    lastId = events.at(-1)!.id
-    return isCovered ? undefined : ask(afterId)
+    lastId = events.at(-1)?.id ?? lastId
+    return isCovered ? undefined : lossAfter(read, afterId)
   }
+}
+
+async function lossAfter(read: WatchedRead, id: bigint): Promise<Gap | undefined> {
+  const { cursor } = read
+  if ((await answerOf(read, () => cursor.missedTo())) <= id) return undefined
+  return { error: missedEventsError(cursor), intactCount: 0 }
 }
 
 /** A read never goes on without its check. A live read outlasts an outage, so it repeats the check. */

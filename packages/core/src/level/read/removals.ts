@@ -60,7 +60,7 @@ export class Removals implements RemovalFeed {
   }
 
   get isSettled(): boolean {
-    return !this.#store.isDeleting && this.#store.root.localCopy === undefined
+    return !this.#store.mayHideTrim
   }
 
   mark(): number {
