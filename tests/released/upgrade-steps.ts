@@ -17,6 +17,7 @@ export interface Edit {
 }
 
 export const upgradeSteps: readonly UpgradeStep[] = [
+  { title: 'Declare `output` beside a transform that changes its own result' },
   {
     title: 'Use a manual clock to give events old ids',
     edits: ['expire-topics', 'expire-topics-job'].flatMap((name) => {

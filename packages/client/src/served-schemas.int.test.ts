@@ -16,7 +16,7 @@ import { connect } from './index.js'
 import { connect as connectWeb } from './web/index.js'
 
 const schemaOf = (validate: (data: any) => any) =>
-  ({ '~standard': { version: 1, vendor: 'own', validate } }) as const
+  ({ '~standard': { version: 1, vendor: 'own', validate, types: undefined } }) as const
 const issue = { message: 'needs a seat', path: ['seats', 0] }
 const schemas = {
   Booked: {
@@ -27,7 +27,10 @@ const schemas = {
     ),
     tags: ({ seats }: any) => seats.map((seat: string) => `seat:${seat}`),
   },
-  Paid: schemaOf(({ amount }) => ({ value: { amount: amount * 100 } })),
+  Paid: {
+    schema: schemaOf(({ amount }) => ({ value: { amount: amount * 100 } })),
+    output: schemaOf((value) => ({ value })),
+  },
 }
 const booked = { type: 'Booked', data: { seats: ['12A'] } }
 const wrong = { type: 'Booked', data: {} }
@@ -175,7 +178,12 @@ test('a server around strict schemas takes only their types, and journals', asyn
   await using web = connectWeb(app.url)
   const refusal = 'one of the types with a schema, Booked, Paid; got'
   for (const client of [grpc, web as unknown as EventLogApi]) {
-    for (const event of [{ ...booked, type: 'Boked' }, { data: 1 }, { type: 'Started' }]) {
+    for (const event of [
+      { ...booked, type: 'Boked' },
+      { data: 1 },
+      { type: 'Created' },
+      { type: 'Completed', tags: ['run:42'] },
+    ]) {
       for (const write of [
         () => client.append('a', event),
         () => client.appendAll([{ topic: 'a', payloads: [booked, event] }]),
@@ -201,6 +209,16 @@ test('a server around strict schemas takes only their types, and journals', asyn
   await using _worker = await flows.work()
   await flows.start('greet', 'one')
   expect(await flows.result('one')).toBe('hello')
+  await expect(grpc.append('workflows', { type: 'Boked' })).rejects.toThrow(refusal)
+})
+
+test("a server around strict schemas takes another journal only if 'journals' lists it", async () => {
+  await using plain = await EventLog.open(new MemoryLevel())
+  await using app = await mount(withSchemas(plain, schemas, { strict: true, journals: ['own'] }))
+  await using web = connectWeb(app.url)
+  await web.append('own', { type: 'Created' })
+  await expect(web.append('other', { type: 'Created' })).rejects.toThrow("option 'journals'")
+  expect(() => withSchemas(plain, schemas, { journals: 'own' as never })).toThrow('list of topics')
 })
 
 test('a server around strict schemas keeps the messages of streams out of typed topics', async () => {

@@ -136,7 +136,9 @@ describe.each([true, false])('an event that readers would refuse, with exact: %s
   test('is none whose upcast uses the sequence, or that only causes a warning', async () => {
     using warn = vi.spyOn(console, 'warn')
     const Paid = first.prepare(inEuros, (_, { sequence }) => ({ amount: sequence }), { output })
-    const { log, client } = await start({ Paid, Owed: first.next(output, same) }, exact)
+    const shape = () => ({ type: 'object', properties: { amount: { type: 'number' } } })
+    const positive = { '~standard': { ...output['~standard'], jsonSchema: { output: shape } } }
+    const { log, client } = await start({ Paid, Owed: first.next(positive, same) }, exact)
     await client.append('paid', [paid(euros), { type: 'Owed', data: { amount: -5 } }])
     expect((await log.seek('paid', 1))?.data).toEqual({ amount: 1 })
     expect(warn).not.toHaveBeenCalled()

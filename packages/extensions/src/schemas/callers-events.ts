@@ -2,10 +2,11 @@
 import { ArgumentError, type NewEvent, type Payload, type TimeInput } from '@goethe/core'
 import { checkTime } from '@goethe/core/internal'
 import { cloudEventType } from '../cloudevents/media-type.js'
-import { keepingJournals, looksLikeJournal } from './callers-journals.js'
+import { isJournalType, keepingJournals } from './callers-journals.js'
 import { checkedInItsVersion, refuseUnnamedVersion } from './callers-versions.js'
-import { refuseUnknownType, refuseUnreadable } from './checked-new-event.js'
+import { refuseUnreadable, unknownTypeError } from './checked-new-event.js'
 import type { TypeSchemas } from './event-schema.js'
+import { withAdvice } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
 
 export type Check = (
@@ -14,17 +15,27 @@ export type Check = (
   time?: TimeInput,
 ) => Payload | NewEvent
 
+interface CallerRules {
+  readonly strict: boolean
+  readonly requireVersion: boolean
+  readonly journals?: readonly string[] | undefined
+}
+
 /** Without `strict`, an event whose type has no schema passes, because callers have no other log for such events. */
 export function checkOfCallers(
   types: ReadonlyMap<string, TypeSchemas>,
   formOf: FormOf,
-  { strict, requireVersion }: { strict: boolean; requireVersion: boolean },
+  { strict, requireVersion, journals = ['workflows'] }: CallerRules,
 ): Check {
   return (given, topic, time) => {
     const { type, metadata } = given as NewEvent
     const schemas = types.get(type ?? '')
-    if (schemas === undefined)
-      return strict && !looksLikeJournal(given as NewEvent) ? refuseUnknownType(types, type) : given
+    if (schemas === undefined) {
+      if (!strict || (isJournalType(type) && journals.includes(topic))) return given
+      const refusal = unknownTypeError(types, type)
+      const advice = `If '${topic}' is a journal of workflows, list it in the option 'journals' of withSchemas`
+      throw isJournalType(type) ? withAdvice(refusal, advice) : refusal
+    }
     if (Reflect.get(metadata ?? {}, 'datacontenttype') === cloudEventType) {
       throw new ArgumentError(
         `The schema of '${type}' describes the data, but this payload is a whole CloudEvent. ` +

@@ -17,9 +17,13 @@ function journalTagOf({ type = '', tags = [] }: NewEvent): string | undefined {
   return journalType.test(type) ? tags.find((one) => journalTag.test(one)) : undefined
 }
 
-export function looksLikeJournal(event: NewEvent): boolean {
+function looksLikeJournal(event: NewEvent): boolean {
   if (journalTagOf(event) !== undefined) return true
   return typesWithoutData.includes(event.type ?? '') && jsonOf(event) === ''
+}
+
+export function isJournalType(type = ''): boolean {
+  return journalType.test(type) || typesWithoutData.includes(type)
 }
 
 /** Returns the result of `check`. Its errors get the remedy if the event looks like one of a journal. */

@@ -64,7 +64,8 @@ describe('an output that was stored before the schema changed', () => {
   test.each<SchemaDefinition>([
     z.object({ megabytes: z.number().max(2) }),
     z.object({ megabytes: z.number().int() }),
-    v.object({ megabytes: v.pipe(v.number(), v.maxValue(2)) }),
+    z.object({ megabytes: z.literal([1, 2]), note: z.string().optional() }),
+    z.object({ megabytes: z.number() }).refine(() => false, { path: ['megabytes'] }),
     type({ megabytes: 'number <= 2' }),
   ])('stays as it is under a stricter rule, with one warning (%#)', async (schema) => {
     for (const _ of [1, 2]) await store(first, { megabytes: 3.5 })
@@ -125,7 +126,7 @@ describe('an output that was stored before the schema changed', () => {
   })
 
   test('is not transformed twice for the sake of a new default', async () => {
-    await store(z.object({ price: cents }), { price: 2 })
+    await storeAny(z.object({ price: cents }), { price: 2 })
     const schema = z.object({ price: cents, currency: z.string().default('EUR') })
     await expect(read(schema)).rejects.toThrow(/data\.currency.*add an upcast/)
     const upcasts = [(data: object) => ({ ...data, currency: 'EUR' })]
@@ -159,44 +160,61 @@ describe('an output that was stored before the schema changed', () => {
   })
 
   test.each<(n: boolean) => SchemaDefinition>([
-    (n) =>
-      v.object({
-        megabytes: v.pipe(v.number(), v.maxValue(2)),
-        n: n ? v.optional(v.number(), 1) : v.optional(v.number()),
-      }),
     (n) => type({ megabytes: 'number <= 2' }).merge(n ? { n: 'number = 1' } : { 'n?': 'number' }),
     (n) =>
-      z3.object({
-        megabytes: z3.number().max(2),
-        n: n ? z3.number().default(1) : z3.number().optional(),
+      z.object({
+        megabytes: z.number().max(2),
+        n: n ? z.number().default(1) : z.number().optional(),
+        other: z.object({ n: z.number() }).optional(),
       }),
-    (n) =>
-      mini.object({
-        megabytes: mini.number().check(mini.lte(2)),
-        n: n ? mini.prefault(mini.number(), 1) : mini.optional(mini.number()),
-      }),
-    (n) =>
-      z
-        .object({
-          megabytes: z.number().max(2),
-          n: n ? z.number().default(1) : z.number().optional(),
-          other: z.object({ n: z.number() }).optional(),
-        })
-        .transform((data) => data),
   ])('tells a default from an optional field beside a stricter rule (%#)', async (schemaOf) => {
     await store(first, { megabytes: 3 })
     expect(await read(schemaOf(false))).toEqual([{ megabytes: 3 }])
-    await expect(read(schemaOf(true))).rejects.toThrow('data.n: the event lacks this field')
+    await expect(read(schemaOf(true))).rejects.toThrow('data.n: the value is missing')
+  })
+
+  test.each<[string, any]>([
+    ['a transform', z.object({ megabytes: z.number().max(2) }).transform((d) => ({ ...d, n: 1 }))],
+    ['a pipe', type({ megabytes: 'number <= 2' }).pipe((data) => ({ ...data, n: 1 }))],
+    ['valibot', v.object({ megabytes: v.pipe(v.number(), v.maxValue(2)) })],
+    ['zod 3', z3.object({ megabytes: z3.number().max(2) })],
+    ['zod/mini', mini.object({ megabytes: mini.number().check(mini.lte(2)) })],
+  ])("needs 'output' if a stricter rule may hide a field of %s", async (_, schema) => {
+    await store(first, { megabytes: 3 })
+    await expect(read(schema)).rejects.toThrow(/data: a broken rule hides.*A: \{ schema, output: /)
+    expect(await read({ schema, output: first })).toEqual([{ megabytes: 3 }])
+  })
+
+  const tree = z.object({
+    n: z.number(),
+    get below() {
+      return z.array(tree)
+    },
+  })
+  const member = (kind: string, fields = {}) => z.object({ kind: z.literal(kind), ...fields })
+
+  test.each<[z.ZodType, fitting: unknown, lacking: unknown]>([
+    [z.array(first), [{ megabytes: 1 }], [{ megabytes: 1 }, {}]],
+    [z.record(z.string(), first), { a: { megabytes: 1 } }, { a: {} }],
+    [z.tuple([z.string(), z.number()]), ['a', 1], ['a']],
+    [first.nullable(), null, {}],
+    [tree, { n: 1, below: [{ n: 2, below: [] }] }, { n: 1, below: [{ below: [] }] }],
+    [z.union([member('a', { n: z.number() }), member('b')]), { kind: 'b' }, { kind: 'a' }],
+    [first.and(z.record(z.string(), z.number())), { megabytes: 1 }, { n: 1 }],
+  ])('is searched for missing fields beside a stricter rule (%#)', async (a, fitting, lacking) => {
+    const schema = z.object({ a, name: z.email() })
+    await store(z.any(), { a: fitting, name: 'x' })
+    expect(await read(schema)).toEqual([{ a: fitting, name: 'x' }])
+    await store(z.any(), { a: lacking, name: 'x' })
+    await expect(read(schema)).rejects.toThrow('data.a')
   })
 
   test.each<SchemaDefinition>([
     z.object({ name: z.string().max(2), at: z.coerce.date() }),
-    z3.object({ name: z3.string().max(2), at: z3.coerce.date() }),
-    v.object({ name: v.pipe(v.string(), v.maxLength(2)), at: v.pipe(v.string(), v.toDate()) }),
     type({ name: 'string <= 2', at: 'string.date.parse' }),
   ])('throws for a new conversion beside a stricter rule (%#)', async (schema) => {
     await store(z.any(), { name: 'abc', at: '2027-01-01' })
-    await expect(read(schema)).rejects.toThrow('schema: data.at: ')
+    await expect(read(schema)).rejects.toThrow('data.at: a broken rule hides')
   })
 
   test('causes one warning if a new default differs on each read', async () => {
@@ -214,21 +232,33 @@ describe('an output that was stored before the schema changed', () => {
     expect(await read(z.object({ a }))).toStrictEqual([{ a: undefined }])
   })
 
+  test('gets a new replacement for null', async () => {
+    await store(z.any(), { a: null })
+    const a = z.number().nullable()
+    expect(await read(z.object({ a: a.transform((n) => n ?? 0) }))).toEqual([{ a: 0 }])
+  })
+
+  test('throws if it lacks a new member of a tuple', async () => {
+    await store(z.any(), ['a'])
+    const schema = z.tuple([z.string()]).transform((list) => [...list, 1])
+    await expect(read(schema)).rejects.toThrow('data.1')
+  })
+
   test('loses a field that the schema has lost', async () => {
     await store(first, { megabytes: 3 })
     expect(await read(z.object({ n: z.number().default(1) }))).toEqual([{ n: 1 }])
   })
 })
 
-describe('a schema that keeps the shape of its output', () => {
+describe('an output that release 0.14 has stored without a declaration', () => {
   const copies = z.number().default(1)
   const note = z.string().optional()
 
   test('needs an upcast or an output for a new default', async () => {
     const before = z.object({ a: cents, note })
-    await store(before, { a: 2 })
+    await storeAny(before, { a: 2 })
     const schema = before.extend({ copies })
-    await expect(read(schema)).rejects.toThrow(/schema: data\.copies.*output: /)
+    await expect(read(schema)).rejects.toThrow(/data\.copies.*output: /)
     const upcast = versions(before).next(schema, (data) => ({ ...data, copies: 1 }))
     const output = z.object({ a: z.number(), note, copies })
     for (const one of [upcast, { schema, output }])
@@ -237,7 +267,7 @@ describe('a schema that keeps the shape of its output', () => {
   })
 
   test('needs nothing for a new optional field', async () => {
-    await store(z.object({ a: cents }), { a: 2 })
+    await storeAny(z.object({ a: cents }), { a: 2 })
     expect(await read(z.object({ a: cents, note }))).toEqual([{ a: 200 }])
   })
 
@@ -248,7 +278,7 @@ describe('a schema that keeps the shape of its output', () => {
   })
 
   test('throws if the value would come from a second transform', async () => {
-    await store(z.object({ a: cents }), { a: 2 })
+    await storeAny(z.object({ a: cents }), { a: 2 })
     const schema = z
       .object({ a: cents, total: z.number().optional() })
       .transform(({ a, total = a }) => ({ a, total }))
@@ -262,6 +292,7 @@ describe('a schema that refuses its output or gives it another shape', () => {
 
   test.each<[z.ZodType, unknown, unknown]>([
     [parsed, '5', 5],
+    [id.max(10).pipe(cents), 2, 200],
     [inWords, 'five', 5],
     [renamed, { a: 'x' }, { b: 'x' }],
     [
@@ -308,6 +339,10 @@ describe('a schema that refuses its output or gives it another shape', () => {
     },
   )
 
+  test("needs 'output' for appends even if it declares the type of its result", async () => {
+    await expect(store(parsed.pipe(id), '5')).rejects.toThrow('refuses its own output')
+  })
+
   test('has outputs that a schema without the transform reads', async () => {
     await storeAny(z.object({ a: parsed }), { a: '5' })
     expect(await read(z.object({ a: id, n: id.default(1) }))).toEqual([{ a: 5, n: 1 }])
@@ -321,9 +356,7 @@ describe('an output that only breaks a rule of its own schema', () => {
   test.each<[z.ZodType, unknown, unknown]>([
     [z.email().default(''), undefined, ''],
     [z.number().positive().default(0), undefined, 0],
-    [z.object({ b: z.number().default(1) }).default({} as never), undefined, {}],
     [z.string().min(3).trim(), 'Al ', 'Al'],
-    [z.number().max(10).pipe(cents), 2, 200],
   ])('is stored and read as it is, and lacks no later default (%#)', async (a, input, output) => {
     const schema = z.object({ a, note, at: z.coerce.date() })
     await store(schema, { a: input, at: new Date(1) })
@@ -331,16 +364,30 @@ describe('an output that only breaks a rule of its own schema', () => {
     expect(await read(schema)).toEqual([data])
     expect(warnings).toEqual([])
     const later = await read(schema.extend({ n: z.number().default(1) })).catch(String)
-    expect(later).toBeOneOf([[{ ...data, n: 1 }], expect.stringContaining('schema: data.n: ')])
+    expect(later).toBeOneOf([[{ ...data, n: 1 }], expect.stringContaining('data.n: ')])
   })
 
   test.each<SchemaDefinition>([
     z3.object({ a: z3.string().min(3).trim(), note: z3.string().optional() }),
     v.object({ a: v.pipe(v.string(), v.minLength(3), v.trim()), note: v.optional(v.string()) }),
     type({ a: type('string >= 3').pipe((text) => text.trim()), 'note?': 'string' }),
-  ])('is the same with other libraries (%#)', async (schema) => {
-    await store(schema, { a: 'Al ' })
-    expect(await read(schema)).toEqual([{ a: 'Al' }])
+  ])("needs 'output' if the schema does not tell its types (%#)", async (schema) => {
+    await store(schema, { a: 'Lotte ' })
+    await expect(store(schema, { a: 'Al ' })).rejects.toThrow('refuses its own output')
+    expect(await read(schema)).toEqual([{ a: 'Lotte' }])
+  })
+})
+
+describe('a schema that changes a value of its own output', () => {
+  test.each<z.ZodType>([
+    z.object({ a: cents }),
+    z.any().transform((data) => ((data.a *= 100), data)),
+  ])("needs 'output' for appends, and transforms no stored value again (%#)", async (schema) => {
+    await expect(store(schema, { a: 2 })).rejects.toThrow(
+      /changes its own output.*A: \{ schema, output: /,
+    )
+    await storeAny(schema, { a: 2 })
+    expect(await read(schema)).toEqual([{ a: 200 }])
     expect(warnings).toEqual([])
   })
 })
@@ -352,13 +399,6 @@ describe('an unchanged schema', () => {
       { a: ' a', b: 1 },
       { a: 'a', b: 1n },
     ],
-    [z.object({ a: cents }), { a: 2 }, { a: 200 }],
-    [
-      z.object({ a: cents }).transform(({ a }) => (a > 99_999 ? { a, isLarge: true } : { a })),
-      { a: 2 },
-      { a: 200 },
-    ],
-    [z.any().transform((data) => ((data.a *= 100), data)), { a: 2 }, { a: 200 }],
     [z.object({ a: z.date().default(new Date(1)) }), {}, { a: new Date(1) }],
     [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
   ])('gives its output back without a warning (%#)', async (schema, input, output) => {
@@ -373,7 +413,7 @@ describe('an unchanged schema', () => {
   ])('never gives the data of another member of a union (%#)', async (paid, input, output) => {
     const id = z.number()
     const schema = z.union([z.object({ id, paid }), z.object({ id, due: z.number().default(9) })])
-    await store(schema, { id: 1, paid: input })
+    await storeAny(schema, { id: 1, paid: input })
     expect(await read(schema)).toEqual([{ id: 1, paid: output }])
     expect(warnings).toEqual([])
   })
@@ -401,7 +441,7 @@ describe('an unchanged schema', () => {
   test('gives a transform only the input and its own output', async () => {
     const hash = vi.fn<(text: string) => string>((text) => `#${text}`)
     const schema = z.object({ password: z.string().transform(hash) })
-    await store(schema, { password: 'a' })
+    await storeAny(schema, { password: 'a' })
     expect(new Set(hash.mock.calls.map(([text]) => text))).toEqual(new Set(['a', '#a']))
   })
 
@@ -433,7 +473,7 @@ describe('the result of an upcast', () => {
   })
 
   test('throws for NaN beside a transformed field, which causes no warning', async () => {
-    await store(first.extend({ name: cents }), { megabytes: 3, name: 1 })
+    await storeAny(first.extend({ name: cents }), { megabytes: 3, name: 1 })
     const schema = inBytes.extend({ name: cents })
     await read({ schema, upcasts: [({ name }) => ({ name, bytes: 1 })] })
     expect(warnings).toEqual([])
@@ -514,9 +554,10 @@ describe('versions', () => {
     const one = z.object({ price: cents })
     const two = one.extend({ currency: z.string() })
     const three = z.object({ text: z.string() })
-    for (const exact of [true, false]) await store(one, { price: 2 }, exact)
+    for (const exact of [true, false]) await storeAny(one, { price: 2 }, exact)
     const second = versions(one).next(two, (data) => ({ ...data, currency: 'EUR' }))
-    for (const exact of [true, false]) await store(second, { price: 3, currency: 'CHF' }, exact)
+    for (const exact of [true, false])
+      await store({ ...second, output: z.any() }, { price: 3, currency: 'CHF' }, exact)
     const third = second.next(three, ({ price, currency }) => ({ text: `${price} ${currency}` }))
     await store(third, { text: 'free' }, false)
     expect(await read(third)).toEqual(

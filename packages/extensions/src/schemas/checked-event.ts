@@ -1,6 +1,5 @@
 import { LogEvent } from '@goethe/core'
 import type { EventSchema } from './event-schema.js'
-import { noteReadData } from './relayed-event.js'
 import type { NewerVersionError } from './schema-error.js'
 import { allowCopies } from '@goethe/core/internal'
 
@@ -22,10 +21,7 @@ export class CheckedEvent extends LogEvent {
     // A test framework's copy has no private fields, and shows the stored data.
     if (!(#schema in (this as object))) return super.data
     this.#wasAsked = true
-    if (this.#read === undefined) {
-      this.#read = { data: this.#schema.read(this.#stored) }
-      noteReadData(this.type, this.#read.data)
-    }
+    this.#read ??= { data: this.#schema.read(this.#stored) }
     return this.#read.data
   }
 

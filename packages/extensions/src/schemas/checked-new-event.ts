@@ -3,14 +3,11 @@ import { checkKeptInJson, checkTime, describeValue } from '@goethe/core/internal
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson, jsonOf } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
-import {
-  refuseOtherVersion,
-  refuseSecondTransform,
-  relayAdvice,
-  relayedVersion,
-} from './relayed-event.js'
+import { markName } from './output-mark.js'
+import { markedCopyOf, refuseSecondTransform, relayAdvice } from './relayed-event.js'
 import { asRefusal, withAdvice } from './schema-error.js'
 import type { FormOf, StoredForm } from './stored-form.js'
+import { storedOutput } from './stored-output.js'
 import { unstoredEvent } from './unstored-event.js'
 
 /**
@@ -25,7 +22,9 @@ export function checkedNewEvent(
   time?: TimeInput,
 ): Payload | NewEvent {
   const { type } = (event ?? {}) as NewEvent
-  const { written, read } = schemas.get(type ?? '') ?? refuseUnknownType(schemas, type)
+  const ofType = schemas.get(type ?? '')
+  if (ofType === undefined) throw unknownTypeError(schemas, type)
+  const { written, read } = ofType
   const checked = checkedOwn(written, formOf, event as NewEvent, topic)
   // Readers get a prepared version, which the schema of the append has not checked. An upcast may need the topic,
   // which a caller that only asks for the tags leaves empty.
@@ -35,13 +34,27 @@ export function checkedNewEvent(
 }
 
 function checkedOwn(schema: EventSchema, formOf: FormOf, event: NewEvent, topic: string): NewEvent {
-  const version = relayedVersion(event, topic)
-  if (version === undefined) return checkedBy(schema, formOf, event)
+  if (Object(event.metadata)[markName] === undefined) return checkedBy(schema, formOf, event)
+  const copy = markedCopyOf(event, topic)
+  if (copy === undefined) return checkedBy(schema, guarded(formOf), event)
   try {
-    if (version !== 'read') refuseOtherVersion(schema, event, topic, version)
-    return checkedBy(schema, (data) => (refuseSecondTransform(schema, data), formOf(data)), event)
+    const output = schema.outputOfCopy(copy)
+    return checkedBy(
+      schema,
+      (data) => storedOutput(data, true),
+      event,
+      () => output,
+    )
   } catch (error) {
     throw withAdvice(asRefusal(error), relayAdvice)
+  }
+}
+
+function guarded(formOf: FormOf): FormOf {
+  return (data) => {
+    const form = formOf(data)
+    refuseSecondTransform(data)
+    return form
   }
 }
 
@@ -62,15 +75,23 @@ export function refuseUnreadable(
   }
 }
 
-export function refuseUnknownType(schemas: ReadonlyMap<string, TypeSchemas>, type: unknown): never {
+export function unknownTypeError(
+  schemas: ReadonlyMap<string, TypeSchemas>,
+  type: unknown,
+): ArgumentError {
   const known = [...schemas.keys()].join(', ')
-  throw new ArgumentError(
+  return new ArgumentError(
     `An event must have one of the types with a schema, ${known}; got ${describeValue(type)}`,
   )
 }
 
 /** Like `checkedNewEvent`, with the schema of one version. */
-export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent): NewEvent {
+export function checkedBy(
+  schema: EventSchema,
+  formOf: FormOf,
+  event: NewEvent,
+  outputOf = (input: unknown, subject: string): unknown => schema.validate(input, subject),
+): NewEvent {
   const { type } = event
   const subject = `The data of an event '${type}'`
   const given = plainEvent(event)
@@ -79,7 +100,7 @@ export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent):
   const [json, input] = storedData(given, subject)
   let data: unknown
   try {
-    data = schema.validate(input, subject)
+    data = outputOf(input, subject)
   } catch (error) {
     throw asRefusal(error)
   }
@@ -112,7 +133,9 @@ function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
 }
 
 /** The version and the mark are those of this append, also if the program copied the metadata of another event. */
-function withOwnFields(event: NewEvent, fields: StoredForm['metadata']): NewEvent {
+function withOwnFields(event: NewEvent, own: StoredForm['metadata']): NewEvent {
+  // Release 0.14 would take a copied `schemafields` for a note on this event.
+  const fields = { ...own, schemafields: undefined }
   const metadata = storedMetadata(event)
   const changes = Object.entries(fields).some(([name, value]) => {
     return value !== undefined || Object.hasOwn(metadata ?? {}, name)

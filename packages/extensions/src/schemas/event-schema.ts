@@ -2,11 +2,13 @@ import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type OldOutput, OutputCheck } from './output-check.js'
-import { copyOf, hasJson, resultOf } from './output-fit.js'
-import { type Kinds, decodeOutput } from './output-json.js'
+import { type Fit, copyOf, differencesOf, fitOf } from './output-fit.js'
+import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
 import { type OutputMark, markOf, outputVersion } from './output-mark.js'
+import { refuseUnmasked } from './relayed-event.js'
+import { isSameOutput } from './same-output.js'
 import { NewerVersionError, SchemaError, asRefusal } from './schema-error.js'
-import { type Run, runOf } from './verdict.js'
+import { type Run, nameOf, runOf } from './verdict.js'
 
 /**
  * Turns data of one version of a schema into data of the next one. It gets an output and returns an output. For an
@@ -40,8 +42,8 @@ export interface SchemaWithOutput<Schema extends StandardSchemaV1 = StandardSche
   readonly schema: Schema
   /**
    * Describes the output of `schema`, and must not transform it. A read runs it on each stored output and on what
-   * upcasts make of one, and throws SchemaError if that does not match. An append requires it if the output has
-   * another shape than `schema` takes, as when a transform renames a field or changes its type.
+   * upcasts make of one, and throws SchemaError if that does not match. An append requires it if `schema` changes
+   * or refuses its own output, as when a transform renames a field, or turns euros into cents.
    */
   readonly output: StandardSchemaV1
   /** As in `VersionedSchema`. Default: none. */
@@ -168,10 +170,6 @@ export class EventSchema {
     return this.#upcasts.length + 1
   }
 
-  get hasOutput(): boolean {
-    return this.#output !== undefined
-  }
-
   get hasTags(): boolean {
     return this.#tags !== undefined
   }
@@ -213,34 +211,47 @@ export class EventSchema {
 
   /** Throws ArgumentError if a read could not check this output of an append, or would change it. */
   assertCheckable(value: unknown, isOwnInput: boolean): void {
-    if (this.#output !== undefined) return this.#assertDescribed(value, this.#output)
-    if (isOwnInput || this.#isEarlier || this.#check.hasShape(value)) return
-    throw new ArgumentError(
-      `The schema of '${this.#type}' has an output with other fields or types than it takes, so a read could not check ` +
-        `the stored event. Declare what readers get. ${this.#check.declarationFor(value)}`,
-    )
+    if (this.#output !== undefined) this.#described(value, this.#output)
+    else if (!isOwnInput && !this.#isEarlier) this.#check.assertKept(value)
   }
 
-  #assertDescribed(value: unknown, output: StandardSchemaV1): void {
+  /** Returns the data of an event with a valid mark in the present version. Throws unless it passes unchanged, apart from defaults. */
+  outputOfCopy(copy: LogEvent): unknown {
+    const [mark, subject] = [markOf(copy)!, `The copy of an event '${this.#type}'`]
+    if (mark.version > this.version) {
+      throw new ArgumentError(
+        `${subject} has version ${mark.version}, but appends have ${this.version}`,
+      )
+    }
+    const value = this.upcast(outputOf(copy, mark, subject), mark.version, copy)
+    const fit =
+      this.#output === undefined ? fitOf(this.run, value) : this.#described(value, this.#output)
+    if ('issues' in fit) throw new SchemaError(subject, fit.issues)
+    const change = fit.differences.find(({ how }) => how !== 'added')
+    if (change !== undefined)
+      throw new ArgumentError(
+        `The schema of '${this.#type}' would change ${nameOf(change)} of a copy`,
+      )
+    if (this.#output !== undefined) refuseUnmasked(this.#type, this.run, value)
+    return fit.differences.length === 0 ? value : fit.output
+  }
+
+  /** Throws ArgumentError unless `output` only adds defaults to a value. */
+  #described(value: unknown, schema: StandardSchemaV1): Fit {
     const subject = `In a check with 'output', the data of an event '${this.#type}'`
-    let result: unknown
+    let output: unknown
     try {
-      result = this.validate(copyOf(value), subject, output)
+      output = this.validate(copyOf(value), subject, schema)
     } catch (error) {
       throw asRefusal(error)
     }
-    const {
-      lost: [lost],
-      changes: [change],
-    } = resultOf(value, result)
-    if (lost !== undefined) {
-      throw new ArgumentError(
-        `'output' of '${this.#type}' must describe all fields of the data, but it drops ${lost.name}`,
-      )
-    }
-    if (change === undefined) return
+    const differences = differencesOf(value, output)
+    const change = differences.find(({ how }) => how !== 'added')
+    if (change === undefined) return { output, differences }
     throw new ArgumentError(
-      `'output' of '${this.#type}' must not transform the data, but it changes ${change.name}`,
+      change.how === 'lost'
+        ? `'output' of '${this.#type}' must describe all fields of the data, but it drops ${nameOf(change)}`
+        : `'output' of '${this.#type}' must not transform the data, but it changes ${nameOf(change)}`,
     )
   }
 
@@ -273,12 +284,6 @@ export class EventSchema {
   /** Like `read`, for an event that is not stored yet. It gives no warning, because each is given only once, and should name a stored event. */
   tryRead(event: LogEvent, subject: string): unknown {
     return this.#read(event, subject, false)
-  }
-
-  /** Returns the output of an event with a valid mark in the present version, without a check. */
-  upcastOutput(event: LogEvent, subject: string): unknown {
-    const mark = markOf(event)!
-    return this.upcast(outputOf(event, mark, subject), mark.version, event)
   }
 
   /** Returns the error that `read` throws if newer code has written the event. It does not run the schema. */
@@ -339,6 +344,15 @@ export class EventSchema {
 
 function versionOf(event: LogEvent, mark: OutputMark | undefined): unknown {
   return mark?.version ?? event.metadata?.['schemaVersion'] ?? 1
+}
+
+function hasJson(output: unknown, json: unknown): boolean {
+  try {
+    return isSameOutput(encodeOutput(output).json, json)
+  } catch {
+    // The log could not store this output.
+    return false
+  }
 }
 
 function outputOf(event: LogEvent, { kinds }: OutputMark, subject: string): unknown {

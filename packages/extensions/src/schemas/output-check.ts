@@ -1,22 +1,16 @@
-/** Checks a stored output with the present schema, for an event that declares no `output`. */
+/**
+ * The rule for an event without an `output`: its schema checks its stored outputs too. So an append requires that the
+ * schema gives its own output back, and a read lets no transform change a stored value.
+ */
+import { ArgumentError } from '@goethe/core'
 import { warn } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { setFields } from './data-fields.js'
-import { hiddenChanges } from './hidden-changes.js'
-import { NamedFields } from './named-fields.js'
+import { type ShapeTest, shapeTestOf } from './declared-shape.js'
 import { type Form, declarationOf } from './output-declaration.js'
-import {
-  type Fit,
-  type Result,
-  copyOf,
-  fitOf,
-  isRetyped,
-  keepsShape,
-  resultOf,
-  withoutOwnDefaults,
-} from './output-fit.js'
+import { type Difference, type Fit, copyOf, differencesOf, fitOf } from './output-fit.js'
 import { SchemaError } from './schema-error.js'
-import { type Issue, type Run, isMissing, isOfType, nameOf, pathOf, runOf } from './verdict.js'
+import { type Issue, type Run, nameOf, runOf } from './verdict.js'
 
 /** A stored output, or what upcasts have made of one. */
 export interface OldOutput {
@@ -28,53 +22,66 @@ export interface OldOutput {
   readonly wasOwnInput: boolean
 }
 
+const problems = {
+  added: 'the event lacks this field',
+  lost: 'the schema drops this field',
+  changed: 'the schema changes the stored value',
+  retyped: 'the schema gives the stored value another type',
+  emptied: 'the schema replaces the stored value with an empty one',
+}
+
 export class OutputCheck {
   readonly #type: string
-  readonly #schema: StandardSchemaV1
-  readonly #form: Form
   readonly #run: Run
-  readonly #named = new NamedFields()
+  readonly #inputMisfits: ShapeTest
+  readonly #outputMisfits: ShapeTest
+  readonly #declarationFor: (value: unknown) => string
 
   constructor(type: string, schema: StandardSchemaV1, form: Form) {
     this.#type = type
-    this.#schema = schema
-    this.#form = form
     this.#run = runOf(schema)
+    this.#inputMisfits = shapeTestOf(schema, 'input')
+    this.#outputMisfits = shapeTestOf(schema, 'output')
+    this.#declarationFor = (value) => declarationOf(type, schema, form, value)
   }
 
-  /** Whether a new output, which is not its own input, has the shape that the schema takes and returns. */
-  hasShape(value: unknown): boolean {
+  /** Throws ArgumentError unless the schema gives a new output back. That may break a rule, as a default can. */
+  assertKept(value: unknown): void {
     const fit = fitOf(this.#run, value)
-    if ('output' in fit) return keepsShape(withoutOwnDefaults(this.#run, value, fit))
-    return (
-      fit.issues.length > 0 &&
-      !fit.issues.some((issue) => isOfShape(issue, value, false)) &&
-      hiddenChanges(this.#schema, value).length === 0
+    const isKept =
+      'output' in fit
+        ? fit.differences.length === 0
+        : fit.issues.length > 0 &&
+          this.#inputMisfits(value).length + this.#outputMisfits(value).length === 0
+    if (isKept) return
+    throw new ArgumentError(
+      `The schema of '${this.#type}' ${'output' in fit ? 'changes' : 'refuses'} its own output, so it cannot check ` +
+        `the stored event. Declare what readers get. ${this.#declarationFor(value)}`,
     )
   }
 
-  declarationFor(value: unknown): string {
-    return declarationOf(this.#type, this.#schema, this.#form, value)
-  }
-
-  /** Returns the data for readers, or throws SchemaError. No transform changes a stored value a second time. */
+  /** Returns the data for readers, or throws SchemaError. */
   checked(old: OldOutput, mayWarn: boolean): unknown {
     const fit = this.#fitOf(old)
-    if ('output' in fit) {
-      const result = old.wasOwnInput ? fit : withoutOwnDefaults(this.#run, old.value, fit)
-      const data = this.#completed(old, result)
-      if (mayWarn && result.added.length > 0) this.#warnOfGenerated(old, result)
-      return data
+    if ('issues' in fit) {
+      const misfits = this.#outputMisfits(old.value)
+      if (fit.issues.length === 0) throw this.#error(old, [{ message: 'the schema throws for it' }])
+      if (misfits.length > 0) {
+        const named = new Set(fit.issues.map(nameOf))
+        throw this.#error(old, [...fit.issues, ...misfits.filter((one) => !named.has(nameOf(one)))])
+      }
+      // Any other output may always have broken the rule.
+      if (mayWarn && old.wasOwnInput) this.#warn(old, 'does not match its schema in', fit.issues)
+      return old.value
     }
-    this.#assertOnlyStricter(old, fit.issues)
-    // Otherwise the output may always have broken the rule, as a default or a trimmed text can.
-    if (mayWarn && old.wasOwnInput) {
-      const fields = fit.issues.map((issue) => nameOf(pathOf(issue)))
-      const advice =
-        "If readers may get such data, declare the event with an 'output' that accepts it"
-      this.#warn(old, 'does not match its schema in', fields, advice)
+    if (fit.differences.length === 0) return old.value
+    const data = this.#completed(old, fit.output, fit.differences)
+    if (mayWarn && data !== old.value) {
+      const again = this.#fitOf(old)
+      const unstable = 'output' in again ? differencesOf(fit.output, again.output) : []
+      this.#warn(old, 'gets another default on each read in', unstable)
     }
-    return old.value
+    return data
   }
 
   #fitOf(old: OldOutput): Fit {
@@ -82,101 +89,41 @@ export class OutputCheck {
       return fitOf(this.#run, old.value)
     } catch (error) {
       // An upcast has returned what the log could not store, such as an instance of a class.
-      throw this.#error(old, [[nameOf([]), `it cannot be checked: ${(error as Error).message}`]])
+      throw this.#error(old, [{ message: `it cannot be checked: ${(error as Error).message}` }])
     }
   }
 
-  #completed(old: OldOutput, result: Result): unknown {
-    const { output, added, lost, changes } = result
-    const wasInput = old.wasOwnInput && !old.isUpcast
-    if (wasInput && changes.every(({ how }) => how === 'retyped')) return output
-    if (isRetyped(result)) {
-      const retyped = changes.filter(({ how }) => how !== 'changed')
-      throw this.#errorFor(old, retyped, 'the schema gives the stored value another type')
+  #completed(old: OldOutput, output: unknown, differences: readonly Difference[]): unknown {
+    const has = (one: Difference['how']): boolean => differences.some(({ how }) => how === one)
+    // No transform has changed this data yet, so the schema may convert it.
+    if (old.wasOwnInput && !old.isUpcast && !has('changed') && !has('emptied')) return output
+    // A new field may come from a value that was transformed twice, and a lost one may have been renamed.
+    const isDoubtful = (has('added') && has('changed')) || (has('lost') && !old.wasOwnInput)
+    if (isDoubtful || has('retyped') || has('emptied')) {
+      const issues = differences.map(({ how, path }) => ({ message: problems[how], path }))
+      throw this.#error(old, issues)
     }
-    if (added.length === 0) return old.value
-    // A transform may have computed the new fields from values that it has changed twice, or has not found.
-    const hasLongerList = added.some(({ name }) => name.endsWith('[]'))
-    if (changes.length > 0 || hasLongerList || (lost.length > 0 && !old.wasOwnInput))
-      throw this.#errorFor(
-        old,
-        added,
-        'the event lacks this field, and the schema changes its data',
-      )
-    return setFields(copyOf(old.value), added)
+    const places = differences.filter(({ how }) => how === 'added')
+    return places.length === 0 ? old.value : setFields(copyOf(old.value), [{ name: '', places }])
   }
 
-  #assertOnlyStricter(old: OldOutput, issues: readonly Issue[]): void {
-    const { value, wasOwnInput } = old
-    if (issues.length === 0) throw this.#error(old, [[nameOf([]), 'the schema throws for it']])
-    const wrong = issues.filter((issue) => isOfShape(issue, value, wasOwnInput))
-    if (wrong.length > 0) throw new SchemaError(old.subject, wrong, this.#adviceFor(old))
-    const hidden = hiddenChanges(this.#schema, value)
-    if (hidden.length === 0) return
-    const broken = `${nameOf(pathOf(issues[0]!))} breaks a rule`
-    throw this.#errorFor(
-      old,
-      hidden.map((name) => ({ name })),
-      `the event lacks this field or has another type there, and the schema cannot supply it because ${broken}`,
-    )
+  #error(old: OldOutput, issues: readonly Issue[]): SchemaError {
+    const advice = `${adviceFor(old)}. If the data is right, declare what readers get. ${this.#declarationFor(old.value)}`
+    return new SchemaError(old.subject, issues, advice)
   }
 
-  #errorFor(old: OldOutput, fields: readonly { name: string }[], message: string): SchemaError {
-    const names = new Set(fields.map(({ name }) => name))
-    return this.#error(
-      old,
-      Array.from(names, (name) => [name, message]),
-    )
-  }
-
-  #error(old: OldOutput, problems: readonly [name: string, message: string][]): SchemaError {
-    const issues = problems.map(([name, message]) => ({
-      message,
-      path: name.replaceAll('[]', '.[]').split('.').slice(1),
-    }))
-    return new SchemaError(old.subject, issues, this.#adviceFor(old))
-  }
-
-  #adviceFor(old: OldOutput): string {
-    const declaration = this.declarationFor(old.value)
-    return `${upcastAdviceFor(old)}. If the data is right, declare what readers get. ${declaration}`
-  }
-
-  #warnOfGenerated(old: OldOutput, { output }: Result): void {
-    const again = fitOf(this.#run, old.value)
-    if ('issues' in again) return
-    const fields = resultOf(output, again.output).changes.map(({ name }) => name)
-    this.#warn(
-      old,
-      'gets another default on each read in',
-      fields,
-      'Set such a field in the upcast',
-    )
-  }
-
-  #warn(old: OldOutput, problem: string, fields: readonly string[], advice: string): void {
-    const names = this.#named.add(this.#type, fields)
-    if (names.length === 0) return
+  #warn(old: OldOutput, problem: string, [first]: readonly Pick<Issue, 'path'>[]): void {
+    if (first === undefined) return
+    const text = `${problem} ${nameOf(first)}`
     warn(
       'GOETHE_SCHEMA_MISMATCH',
-      `${old.subject} ${problem} ${names.join(', ')}. ${upcastAdviceFor(old)}. ${advice}.`,
-      // `NamedFields` has left out the repetitions.
-      { scope: {} },
+      `${old.subject} ${text}. ${adviceFor(old)}. If readers may get such data, declare an 'output' that accepts it.`,
+      { scope: this, subject: text.replaceAll(/\.\d+/g, '') },
     )
   }
 }
 
-/** False for a broken rule. An unknown field is one only if no transform can have made it. */
-function isOfShape(
-  issue: Issue & { code?: string },
-  value: unknown,
-  wasOwnInput: boolean,
-): boolean {
-  if (issue.code === 'unrecognized_keys') return !wasOwnInput
-  return isMissing(value, pathOf(issue)) || isOfType(issue, value)
-}
-
-function upcastAdviceFor({ isUpcast }: OldOutput): string {
+function adviceFor({ isUpcast }: OldOutput): string {
   return isUpcast
     ? 'Correct the upcasts: they must return the whole output of the present schema'
     : 'If the schema has changed since the append, add an upcast'

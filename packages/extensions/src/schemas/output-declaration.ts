@@ -3,8 +3,7 @@
  * leaves out what is nested, because the keys of a record may be personal data.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import { kindOf } from './output-fit.js'
-import { isPlain } from './same-output.js'
+import { isPlain, kindOf } from './same-output.js'
 import { runOf } from './verdict.js'
 
 interface Notation {

@@ -8,6 +8,7 @@ import { withSchemas } from './with-schemas.js'
 
 const inCents = z.object({ amount: z.number().transform((euros) => euros * 100) })
 const inOutput = z.object({ amount: z.number() })
+const described = { schema: inCents, output: inOutput }
 const bothWays = /log without schemas.*leave out 'schemaoutput'/
 
 let plain: EventLog
@@ -15,7 +16,7 @@ let copy: { type: 'Paid'; payload: Uint8Array; metadata: Record<string, unknown>
 
 beforeEach(async () => {
   plain = await EventLog.open(new MemoryLevel())
-  await withSchemas(plain, { Paid: inCents }).append('a', { type: 'Paid', data: { amount: 5 } })
+  await withSchemas(plain, { Paid: described }).append('a', { type: 'Paid', data: { amount: 5 } })
   const { payload, metadata } = (await plain.seek('a', 'start'))!
   copy = { type: 'Paid', payload, metadata: metadata! }
   return () => plain.close()
@@ -24,22 +25,25 @@ beforeEach(async () => {
 const logOf = (Paid: SchemaDefinition, exact = true) =>
   withSchemas(plain, { Paid }, { exact }) as unknown as EventLog
 
-test.each([true, false])('no call transforms a copy again, with exact: %s', async (exact) => {
-  for (const Paid of [inCents, { schema: inCents, output: inOutput }]) {
-    const log = logOf(Paid, exact)
-    for (const write of [
-      () => log.append('b', copy),
-      () => log.append('b', { type: 'Paid', data: { amount: 500 }, metadata: copy.metadata }),
-      () => log.appendAll([{ topic: 'b', payloads: copy }], { idempotencyKey: 'all' }),
-      () => log.schedule('b', copy, { key: 'later', delayMs: 1e9 }),
-    ])
-      await expect(write()).rejects.toThrow(bothWays)
-  }
-  expect([await plain.topics(), await plain.scheduled('*')]).toEqual([['a'], []])
+test.each([true, false])('each call stores a copy unchanged, with exact: %s', async (exact) => {
+  const log = logOf(described, exact)
+  const { data } = (await log.seek('a', 'start'))!
+  await log.append('b', copy)
+  await log.append('b', { type: 'Paid', data: { ...(data as object) }, metadata: copy.metadata })
+  await log.appendAll([{ topic: 'b', payloads: copy }], { idempotencyKey: 'all' })
+  await log.schedule('b', copy, { key: 'later', delayMs: 1e9 })
+  const events = [...(await log.read('b').toArray()), ...(await log.scheduled('b'))]
+  expect(events.map((one) => [one.data, one.metadata])).toEqual(
+    Array(4).fill([{ amount: 500 }, copy.metadata]),
+  )
+})
+
+test.each([true, false])("a copy needs the schema's 'output', with exact: %s", async (exact) => {
+  await expect(logOf(inCents, exact).append('b', copy)).rejects.toThrow(bothWays)
 })
 
 test('both ways in the refusal work', async () => {
-  const log = logOf(inCents)
+  const log = logOf(described)
   await plain.append('b', copy)
   await log.append('b', { ...copy, metadata: { ...copy.metadata, schemaoutput: undefined } })
   const events = await log.read('b').toArray()
@@ -61,38 +65,59 @@ test('a copy bypasses nothing that the schema removes or refuses', async () => {
     logOf(Paid).append('c', { type: 'Paid', payload, metadata })
   const masked = whole.extend({ card: z.string().transform((card) => `*${card.slice(-4)}`) })
   const limited = whole.extend({ cents: z.number().max(100) })
-  for (const schema of [masked, limited])
-    await expect(relay({ schema, output: whole })).rejects.toThrow(ArgumentError)
-  for (const schema of [limited, z.strictObject({ cents: z.number() })])
-    await expect(relay(schema)).rejects.toThrow(ArgumentError)
-  for (const schema of [whole.omit({ card: true }), masked]) await relay(schema)
-  expect((await plain.read('c').toArray()).map((event) => event.text())).toEqual([
-    '{"cents":500}',
-    '{"cents":500,"card":"*2222"}',
-  ])
+  const priced = masked.extend({ cents: inCents.shape.amount })
+  for (const schema of [masked, priced])
+    await expect(relay({ schema, output: whole })).rejects.toThrow('would change data.card')
+  const fewer = whole.omit({ card: true })
+  for (const schema of [masked, limited, fewer, fewer.strict()]) {
+    for (const Paid of [schema, { schema: whole, output: schema }])
+      await expect(relay(Paid)).rejects.toThrow(ArgumentError)
+  }
+  expect(await plain.topics()).toEqual(['a', 'b'])
 })
 
-test('a copy of an earlier version is stored only if its upcast changes nothing', async () => {
-  const inMills = versions(inCents).next(inOutput, ({ amount }) => ({ amount: amount * 10 }))
-  await expect(logOf(inMills).append('b', copy)).rejects.toThrow('has version 1')
-  const log = logOf(versions(inCents).next(inOutput, (data) => data))
+test('a copy of an earlier version is upcast once, and one of a later version is refused', async () => {
+  const log = logOf(versions(inCents).next(inOutput, ({ amount }) => ({ amount: amount * 10 })))
   await log.append('b', copy)
-  expect((await log.seek('b', 'start'))!.data).toEqual({ amount: 500 })
+  const { data, payload, metadata } = (await log.seek('b', 'start'))!
+  expect(data).toEqual({ amount: 5000 })
+  await expect(logOf(described).append('c', { type: 'Paid', payload, metadata })).rejects.toThrow(
+    'has version 2',
+  )
 })
 
 const currency = z.string().default('EUR')
 
 test.each<SchemaDefinition>([
   { schema: inCents.extend({ currency }), output: inOutput.extend({ currency }) },
-  versions(inCents).next(inCents.extend({ currency }), (data) => ({ ...data, currency: 'EUR' })),
+  {
+    ...versions(inCents).next(inCents.extend({ currency }), (data) => ({
+      ...data,
+      currency: 'EUR',
+    })),
+    output: z.any(),
+  },
 ])('data that a read has completed is not transformed again (%#)', async (Paid) => {
   const log = logOf(Paid)
   const { type, data, metadata } = (await log.seek('a', 'start'))!
-  await expect(log.append('b', { type, data, metadata })).rejects.toThrow(bothWays)
+  for (const given of [data, { ...(data as object) }])
+    await expect(log.append('b', { type, data: given, metadata })).rejects.toThrow(bothWays)
 })
 
-test('other data with the copied metadata is an input', async () => {
-  const log = logOf(inCents)
-  await log.append('b', { type: 'Paid', data: { amount: 7 }, metadata: copy.metadata })
-  expect((await log.seek('b', 'start'))!.data).toEqual({ amount: 700 })
+test('an edited output is not transformed again, even if a third run would fail', async () => {
+  const schema = z.object({ amount: z.number().max(1000).pipe(inCents.shape.amount) })
+  const event = { type: 'Paid', data: { amount: 499 }, metadata: copy.metadata }
+  await expect(logOf({ schema, output: inOutput }).append('b', event)).rejects.toThrow(bothWays)
 })
+
+test.each<[SchemaDefinition, unknown]>([
+  [inOutput, 7],
+  [{ schema: z.object({ amount: z.string().transform(Number) }), output: inOutput }, '7'],
+])(
+  'other data with the copied metadata is an input if no run changes it twice (%#)',
+  async (Paid, amount) => {
+    const log = logOf(Paid)
+    await log.append('b', { type: 'Paid', data: { amount }, metadata: copy.metadata })
+    expect((await log.seek('b', 'start'))!.data).toEqual({ amount: 7 })
+  },
+)

@@ -1,71 +1,53 @@
-/**
- * A relay copies an event with its metadata. Its data is an output already, but perhaps that of another schema. So the
- * schema runs on it as on any input, unless that could transform a value a second time.
- */
-import { ArgumentError, type NewEvent } from '@goethe/core'
+/** A relay copies an event with its metadata. Its data is an output already, so no transform may run on it again. */
+import { ArgumentError, type LogEvent, type NewEvent } from '@goethe/core'
+import { differencesOf, fitOf } from './output-fit.js'
 import { dataOfJson } from './data-fields.js'
-import type { EventSchema } from './event-schema.js'
-import { hasJson, textOf } from './output-fit.js'
-import { encodeOutput } from './output-json.js'
-import { markName, markOf } from './output-mark.js'
-import { isObject } from './same-output.js'
+import { markOf } from './output-mark.js'
+import { isSameOutput } from './same-output.js'
 import type { CheckedData } from './stored-form.js'
 import { unstoredEvent } from './unstored-event.js'
+import { type Run, nameOf } from './verdict.js'
 
 export const relayAdvice: string =
-  'Its data and metadata are those of a stored event. To keep a copy as it is, append its payload and metadata to the ' +
-  "log without schemas. To run the schema on its data, leave out 'schemaoutput' in the metadata"
+  'Its metadata is that of a stored event. To copy that event, pass its payload as it is, if need be to the log without ' +
+  "schemas. If the data is an input for the schema, leave out 'schemaoutput' in the metadata"
 
-/** After an upcast or a new default, the mark no longer fits `event.data`. So this has those objects, with their types. */
-const readData = new WeakMap<object, string | undefined>()
-
-export function noteReadData(type: string | undefined, data: unknown): void {
-  if (isObject(data)) readData.set(data, type)
-}
-
-/** Returns the version of a copy's data, or 'read' for `data` of a checked event. Undefined for any other event. */
-export function relayedVersion(event: NewEvent, topic: string): number | 'read' | undefined {
-  if (Object(event.metadata)[markName] === undefined) return undefined
-  if (isObject(event.data) && readData.get(event.data) === event.type) return 'read'
+/** Returns the event as it would be stored, if its mark is valid. */
+export function markedCopyOf(event: NewEvent, topic: string): LogEvent | undefined {
   try {
-    return markOf(unstoredEvent(event, topic, 1))?.version
+    const copy = unstoredEvent(event, topic, 1)
+    return markOf(copy) && copy
   } catch {
     // The data or the metadata is no JSON, which the usual checks report.
     return undefined
   }
 }
 
-/** An append stores the present version, so a copy of another one must have the same data in both. */
-export function refuseOtherVersion(
-  schema: EventSchema,
-  event: NewEvent,
-  topic: string,
-  version: number,
-): void {
-  if (version === schema.version) return
-  const copy = unstoredEvent(event, topic, 1)
-  const subject = `The copy of an event '${event.type}'`
-  if (version < schema.version && hasJson(schema.upcastOutput(copy, subject), copy.data)) return
-  throw new ArgumentError(`${subject} has version ${version}, but appends have ${schema.version}`)
-}
-
-/** A change is safe if a second run changes nothing more, as with a stripped or masked field. */
-export function refuseSecondTransform(schema: EventSchema, data: CheckedData): void {
-  if (hasJson(data.output, dataOfJson(data.json))) return
-  // A schema with an `output` may not even find its fields in the copy.
-  if (!schema.hasOutput && isSettled(data)) return
+/** Beside a mark that does not fit, the data may be an input or an edited output. That matters if a second run changes it. */
+export function refuseSecondTransform({ type, json, run, output }: CheckedData): void {
+  const again = run(dataOfJson(JSON.stringify(output, asText) ?? ''))
+  const isSafe =
+    'output' in again
+      ? isSameOutput(output, again.output)
+      : !differencesOf(dataOfJson(json), output).some(({ how }) => how === 'changed')
+  if (isSafe) return
   throw new ArgumentError(
-    `The schema of '${data.type}' may transform the data of this event a second time`,
+    `The schema of '${type}' may transform this data a second time. ${relayAdvice}`,
   )
 }
 
-function isSettled({ run, output }: CheckedData): boolean {
-  try {
-    const json = textOf(encodeOutput(output).json)
-    const again = run(dataOfJson(json))
-    return 'output' in again && hasJson(again.output, dataOfJson(json))
-  } catch {
-    // The output has no JSON.
-    return false
-  }
+/** A copy may come from another schema. A value that this one changes once, and then keeps, still lacks its mask. */
+export function refuseUnmasked(type: string, run: Run, value: unknown): void {
+  const first = fitOf(run, value)
+  if ('issues' in first) return
+  const second = fitOf(run, first.output)
+  const restless = new Set('issues' in second ? [] : second.differences.map(nameOf))
+  const field = first.differences.find((one) => one.how === 'changed' && !restless.has(nameOf(one)))
+  if (field === undefined || 'issues' in second) return
+  throw new ArgumentError(`The schema of '${type}' would change ${nameOf(field)} of a copy`)
+}
+
+/** With `exact: false`, an output may be anything, so `encodeOutput` could refuse it. */
+function asText(_key: string, value: unknown): unknown {
+  return typeof value === 'bigint' ? String(value) : value
 }

@@ -31,6 +31,13 @@ export function isPlain(value: unknown): value is Record<string, unknown> {
   )
 }
 
+/** The name of a primitive type or of a built-in class. An invalid date counts as `NaN`. */
+export function kindOf(value: unknown): string {
+  if (value === null) return 'null'
+  if (Number.isNaN(isDate(value) ? value.getTime() : value)) return 'NaN'
+  return isObject(value) ? Object.prototype.toString.call(value).slice(8, -1) : typeof value
+}
+
 function contentOf(value: Record<string, unknown>): unknown {
   if (isMap(value) || isSet(value)) return [...value]
   const { toJSON } = value

@@ -1,6 +1,7 @@
 import { ArgumentError } from '@goethe/core'
 import type { SchemaIssue } from '@goethe/core'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { nameOf } from './verdict.js'
 
 /** Issues that a message names; `issues` has all of them. */
 const namedIssuesMax = 5
@@ -13,7 +14,9 @@ export class SchemaError extends Error {
 
   /** `subject` says whose data it is, as the beginning of a sentence. */
   constructor(subject: string, issues: readonly StandardSchemaV1.Issue[], advice?: string) {
-    const named = issues.slice(0, namedIssuesMax).map(describeIssue)
+    const named = [...issues]
+      .slice(0, namedIssuesMax)
+      .map((issue) => `${nameOf(issue)}: ${issue.message}`)
     const more = issues.length > named.length ? [`${issues.length - named.length} more`] : []
     const text = `${subject} does not match its schema: ${[...named, ...more].join('; ')}`
     super(advice === undefined ? text : `${text}. ${advice}`)
@@ -50,11 +53,6 @@ function plainIssue({ message, path = [] }: StandardSchemaV1.Issue): SchemaIssue
   // The path of arktype is a subclass of Array, which `map` cannot construct.
   const keys = Array.from(path, (segment) => (typeof segment === 'object' ? segment.key : segment))
   return { message, path: keys.map((key) => (typeof key === 'number' ? key : String(key))) }
-}
-
-function describeIssue({ message, path = [] }: StandardSchemaV1.Issue): string {
-  const keys = path.map((segment) => String(typeof segment === 'object' ? segment.key : segment))
-  return `${['data', ...keys].join('.')}: ${message}`
 }
 
 /** Adds a sentence to an ArgumentError, and keeps its issues. Other errors stay as they are. */

@@ -130,6 +130,11 @@ export interface SchemaOptions<Strict extends boolean = boolean> {
    * has several versions. The program's own appends need none. Default: false, so such an event has version 1.
    */
   readonly requireVersion?: boolean | undefined
+  /**
+   * The topics in which a server around a `strict` log takes the journals of its clients' workflows, whose types have
+   * no schema. Default: `['workflows']`.
+   */
+  readonly journals?: readonly string[] | undefined
 }
 
 type Payloads<Schemas extends EventSchemas> =

@@ -126,7 +126,7 @@ describe.each([undefined, false])('with exact: %s', (exact) => {
 test.each([undefined, false])(
   'with exact: %s, no reader transforms a default twice',
   async (exact) => {
-    const json = await store(z.object({ price: cents.prefault(3) }), {}, exact)
+    const json = await store(z.object({ price: cents.prefault(3) }), {}, exact, true)
     expect(json).toEqual(exact !== false ? await outputAsJson() : {})
   },
 )
@@ -134,7 +134,7 @@ test.each([undefined, false])(
 test.each([undefined, false])(
   'with exact: %s, an append stores a default beside a transformed value',
   async (exact) => {
-    const json = await store(z.object({ id, price: cents }), { price: 2 }, exact)
+    const json = await store(z.object({ id, price: cents }), { price: 2 }, exact, true)
     expect(json).toEqual({ id: text, price: exact !== false ? 200 : 2 })
   },
 )
@@ -222,7 +222,7 @@ describe.each<[string, StandardSchemaV1, unknown]>([
   })
 
   test('is the same on every read', async () => {
-    expect(await store(A, data)).toEqual(await outputAsJson())
+    expect(await store(A, data, true, true)).toEqual(await outputAsJson())
   })
 })
 

@@ -19,7 +19,10 @@ beforeEach(async () => {
 })
 
 const inexact = { exact: false }
-const Paid = z.object({ price: z.number().transform((euros) => euros * 100), at: z.coerce.date() })
+const Paid = {
+  schema: z.object({ price: z.number().transform((euros) => euros * 100), at: z.coerce.date() }),
+  output: z.object({ price: z.number(), at: z.date() }),
+}
 const paid = { type: 'Paid', data: { price: 2, at: new Date(5) } } as const
 const output = { price: 200, at: new Date(5) }
 
@@ -42,8 +45,8 @@ async function throughLog(value: unknown): Promise<unknown> {
 
 test('a time that a transform makes is the same on every read', async () => {
   let now = 0
-  const A = z.object({}).transform(() => ({ at: new Date(++now) }))
-  const log = withSchemas(stored, { A })
+  const schema = z.object({}).transform(() => ({ at: new Date(++now) }))
+  const log = withSchemas(stored, { A: { schema, output: z.object({ at: z.date() }) } })
   await log.append('a', { type: 'A', data: {} })
   for (const _ of [1, 2]) expect((await log.seek('a', 'start'))!.data).toEqual({ at: new Date(1) })
 })
@@ -143,14 +146,11 @@ test('a reader that knows no mark gets a version only if the schema keeps its ou
 
 test('an append with exact: false removes a copied mark', async () => {
   await withSchemas(stored, { Paid }).append('a', paid)
-  const { metadata } = await last()
-  await withSchemas(stored, { Paid }, inexact).append('a', {
-    type: 'Paid',
-    data: paid.data,
-    metadata,
-  })
-  expect((await last()).metadata).toEqual({})
-  expect(await lastPaid()).toEqual(output)
+  const metadata = { ...(await last()).metadata, schemafields: '0:' }
+  const log = withSchemas(stored, { Sent: z.number() }, inexact)
+  await log.append('b', { type: 'Sent', data: 1, metadata })
+  expect((await last('b')).metadata).toEqual({})
+  expect((await log.seek('b', 'start'))!.data).toBe(1)
 })
 
 test('a mark that was copied to other data does not stop the check', async () => {
@@ -174,9 +174,10 @@ test.each(['{', '"Function"', '{"__proto__":{"a":"undefined"}}', '{"list":{"9999
 test('an upcast gets the stored output, and no transform runs again', async () => {
   await withSchemas(stored, { Paid }, inexact).append('a', paid)
   await withSchemas(stored, { Paid }).append('a', paid)
-  const schema = Paid.extend({ currency: z.string() })
+  const schema = Paid.schema.extend({ currency: z.string() })
+  const described = Paid.output.extend({ currency: z.string() })
   const upcasts = [(data: object) => ({ ...data, currency: 'EUR' })]
-  const log = withSchemas(stored, { Paid: { schema, upcasts } })
+  const log = withSchemas(stored, { Paid: { schema, upcasts, output: described } })
   await log.append('a', { type: 'Paid', data: { ...paid.data, currency: 'EUR' } })
   const present = { ...output, currency: 'EUR' }
   expect((await log.read('a').toArray()).map(({ data }) => data)).toEqual([

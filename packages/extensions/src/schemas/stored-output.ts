@@ -14,8 +14,8 @@ declare class TextEncoder {
 /** The metadata of an event holds 64 KiB, and the program needs some of that. */
 const kindsBytesMax = 48 * 1024
 
-/** Throws ArgumentError for an output that readers could not get back. */
-export function storedOutput(data: CheckedData): StoredForm {
+/** Throws ArgumentError for an output that readers could not get back. The JSON of a copy was no input. */
+export function storedOutput(data: CheckedData, isCopy = false): StoredForm {
   const { type, version } = data
   if (hasLongNumber(data.json)) {
     throw new ArgumentError(
@@ -24,7 +24,7 @@ export function storedOutput(data: CheckedData): StoredForm {
   }
   if (/null|\{\}/.test(data.json)) refuseLostValues(data)
   const { json, kinds } = encoded(data)
-  const isOwnInput = json === data.json || givesOutput(data, json)
+  const isOwnInput = (json === data.json && !isCopy) || givesOutput(data, json)
   data.assertCheckable(isOwnInput)
   const metadata = {
     // Earlier releases know no mark, and would transform the output again.

@@ -1,9 +1,6 @@
-/** What a schema says of some data, and why it refuses a field. */
+/** What a schema says of some data. */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import { isDate, isPromise } from '@goethe/core/internal'
-import { valueAt } from './data-fields.js'
-
-export type Path = readonly PropertyKey[]
+import { isPromise } from '@goethe/core/internal'
 
 export type Issue = StandardSchemaV1.Issue
 
@@ -33,38 +30,8 @@ export function outputIn(verdict: Verdict): unknown {
   return 'output' in verdict ? verdict.output : undefined
 }
 
-export function pathOf({ path = [] }: Issue): Path {
-  return Array.from(path, (segment) => (typeof segment === 'object' ? segment.key : segment))
-}
-
-export function nameOf(path: Path): string {
-  return `data${path.map((key) => (typeof key === 'number' ? '[]' : `.${String(key)}`)).join('')}`
-}
-
-/** True if the data lacks the field, or has `NaN` or an invalid date there. */
-export function isMissing(data: unknown, path: Path): boolean {
-  const value = valueAt(data, path.map(String))
-  return value === undefined || Number.isNaN(isDate(value) ? value.getTime() : value)
-}
-
-/** The standard does not tell a wrong type from a broken rule, so these are the words of zod and arktype. */
-const codesOfTypes = new Set(['invalid_type', 'invalid_union', 'domain', 'proto', 'union'])
-
-interface KnownIssue extends Issue {
-  readonly code?: string
-  /** Of valibot. */
-  readonly kind?: string
-  /** zod takes an integer for a type with a format. */
-  readonly format?: string
-  /** The members of an enum of zod. */
-  readonly values?: readonly unknown[]
-}
-
-export function isOfType(issue: KnownIssue, data: unknown): boolean {
-  const { code = '', kind, format, values } = issue
-  if (code === 'invalid_value' && Array.isArray(values)) {
-    const value = valueAt(data, pathOf(issue).map(String))
-    return !values.some((member) => typeof member === typeof value)
-  }
-  return kind === 'schema' || (codesOfTypes.has(code) && format === undefined)
+/** The name of the field of an issue, such as `data.items.0.price`. */
+export function nameOf({ path = [] }: Pick<Issue, 'path'>): string {
+  const keys = Array.from(path, (part) => String(typeof part === 'object' ? part.key : part))
+  return ['data', ...keys].join('.')
 }

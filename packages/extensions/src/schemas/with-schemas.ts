@@ -48,7 +48,7 @@ export function withSchemas<
 >(
   log: Log,
   definitions: Schemas & WithTypedTags<Bare>,
-  { strict, exact = true, requireVersion = false }: SchemaOptions<Strict> = {},
+  { strict, exact = true, requireVersion = false, journals }: SchemaOptions<Strict> = {},
 ): SchemaLog<Log, Schemas, Strict> {
   checkAwaited(log)
   const schemas = new Map<string, TypeSchemas>()
@@ -58,6 +58,8 @@ export function withSchemas<
     if (typeof value !== 'boolean')
       throw new ArgumentError(`'${name}' must be true or false; got ${describeValue(value)}`)
   }
+  if (journals !== undefined && !Array.isArray(journals))
+    throw new ArgumentError(`'journals' must be a list of topics; got ${describeValue(journals)}`)
   const formOf = exact ? storedOutput : storedInput
   const checkedOne = (
     event: Payload | NewEvent,
@@ -109,7 +111,7 @@ export function withSchemas<
     importFrom: refuseImport,
     ...checkedAppends(
       served,
-      checkOfCallers(schemas, formOf, { strict: Boolean(strict), requireVersion }),
+      checkOfCallers(schemas, formOf, { strict: Boolean(strict), requireVersion, journals }),
     ),
   })
   return servableWrapper(log, methods, forCallers) as unknown as SchemaLog<Log, Schemas, Strict>
