@@ -1,4 +1,5 @@
 /** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. Dead letters have the permissions of their topic, except for appends. */
+import type { TopicSelector } from '@goethe/core'
 import {
   type CheckedTopics,
   isLetterTopic,
@@ -90,10 +91,21 @@ export function patternsWithLetters(
   return patternsOf([...grants, ...ofLetters], rights)
 }
 
-/** False if the prefix is like `jobs/`, and the grants do not let the caller read `jobs/dead-letters`. */
-export function readsAllLetters(grants: readonly Grant[], prefix: string): boolean {
-  const start = prefix.slice(0, Math.max(prefix.lastIndexOf('/'), 0)) + lettersEnd
-  return !start.startsWith(prefix) || allows(grants, 'read', start)
+/** What each grant selects. They may overlap, because `jobs/*` does not stand for a grant on `jobs/dead-letters`. */
+export function selectorsOf(grants: readonly Grant[], rights: readonly Right[]): TopicSelector[] {
+  return grants
+    .flatMap((grant) => patternsWithLetters([grant], rights))
+    .map((one) => ('topic' in one ? one.topic : one))
+}
+
+/** For a prefix like `jobs/`, this is `jobs/dead-letters` if the caller lacks the right there. */
+export function forbiddenLetters(
+  grants: readonly Grant[],
+  right: Right,
+  prefix: string,
+): string | undefined {
+  const topic = prefix.slice(0, Math.max(prefix.lastIndexOf('/'), 0)) + lettersEnd
+  return topic.startsWith(prefix) && !allows(grants, right, topic) ? topic : undefined
 }
 
 function matches(pattern: string, topic: string): boolean {

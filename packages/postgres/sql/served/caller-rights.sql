@@ -17,6 +17,6 @@ begin
         select
         from jsonb_array_elements(allowed) permitted
         where permitted = '"*"'
-          or starts_with(name, permitted->>'prefix')
+          or goethe.prefix_selects(permitted->>'prefix', name, true)
           or (listed is not null and permitted = to_jsonb(name))));
 end $$;

@@ -83,10 +83,12 @@ import {
   allows,
   allowsAll,
   allowsSomewhere,
+  forbiddenLetters,
   patternsOf,
   patternsWithLetters,
-  readsAllLetters,
+  selectorsOf,
 } from '../grants.js'
+import { checkErasedLetters } from './erased-letters.js'
 import { cursorsWithin, topicsWithin } from './visible-lists.js'
 import {
   seesWork,
@@ -190,7 +192,7 @@ class AuthorizedLog implements ServedLog {
     const isLimited =
       options?.deadLetters === true &&
       selector.type === 'prefix' &&
-      !readsAllLetters(this.#grants, selector.prefix)
+      forbiddenLetters(this.#grants, 'read', selector.prefix) !== undefined
     return this.#log.read<Shape>(
       topics,
       isLimited ? { ...options, deadLetters: ownLetters } : options,
@@ -265,10 +267,13 @@ class AuthorizedLog implements ServedLog {
 
   async #cursors({ topic, ...options }: OwnCursorsOptions): Promise<CursorDescription[]> {
     const patterns = patternsOf(this.#grants, seesCursors)
-    if (topic === undefined) return cursorsWithin(this.#log, patterns, options)
+    const among = selectorsOf(this.#grants, seesCursors)
+    const isVisible = (name: string): boolean =>
+      seesWork(this.#grants, checkCursorTopics(name).selector)
+    if (topic === undefined)
+      return cursorsWithin(this.#log, patterns, { ...options, among }, isVisible)
     this.#checkWork(checkCursorTopics(topic).selector)
     // The name of a cursor over several topics tells of all of them.
-    const among = patterns.map((one) => ('topic' in one ? one.topic : one))
     return this.#log.cursors({ topic, ...options, among })
   }
 
@@ -308,9 +313,7 @@ class AuthorizedLog implements ServedLog {
   }
 
   #administered(): TopicSelector[] {
-    return patternsWithLetters(this.#grants, ['admin']).map((one) =>
-      'topic' in one ? one.topic : one,
-    )
+    return selectorsOf(this.#grants, ['admin'])
   }
 
   async describeConsumer(
@@ -353,7 +356,10 @@ class AuthorizedLog implements ServedLog {
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
-    this.#checkSelector('admin', checkSelector(topics))
+    const selector = checkSelector(topics)
+    this.#checkSelector('admin', selector)
+    if (selector.type === 'prefix')
+      await checkErasedLetters(this.#log, this.#grants, selector.prefix)
     const report = options?.onWarning
     if (typeof report !== 'function') return this.#log.redact(topics, options)
     // The log, or the leader of a cluster, names all journals. So this looks again for those that the caller may see.

@@ -80,6 +80,39 @@ onEachStore(({ isPostgres, startTestServer }) => {
     expect(await as('users').replayDeadLetters(letters)).toMatchObject({ count: 1 })
   })
 
+  test('a caller with a prefix changes no dead letters of the topic above it', async () => {
+    await using server = await startTestServer()
+    const { log } = server.server
+    const [letters, prefix] = ['users/dead-letters', { prefix: 'users/' }]
+    const erasure = { match: { tags: ['ada'] }, reason: 'asked' }
+    const fail = async (topic: string, deadLetter?: string, from = 1): Promise<void> => {
+      for await (const { nack } of log.consumer(topic, 'mailer', { deadLetter, from })) {
+        await nack({ permanent: true })
+        break
+      }
+    }
+    const as = (...patterns: string[]) =>
+      authorized(log, {
+        name: 'one',
+        grants: patterns.map((topics) => ({ topics, rights: ['admin'] })),
+      })
+    const below = as('users/*')
+    for (const topic of ['users', 'users/z']) await log.append(topic, { tags: ['ada'] })
+    await fail('users/z', letters)
+    expect(await below.redact(prefix, erasure)).toEqual({ count: 2 })
+
+    await fail('users')
+    await fail(letters, 'users/failed', 2)
+    await expect(below.redact(prefix, erasure)).rejects.toThrow(`'admin' on '${letters}'`)
+    expect(await below.replayDeadLetters('users/failed')).toEqual({ count: 0, unknown: 1 })
+    expect(await as('users', 'users/*').replayDeadLetters('users/failed')).toMatchObject({
+      count: 1,
+    })
+    expect(await below.cursors({ limit: 1 })).toMatchObject([{ topic: 'users/failed' }])
+    expect((await log.seek(letters, 2))!.redacted).toBeFalsy()
+    expect(await as('users/*', letters).redact(prefix, erasure)).toEqual({ count: 2 })
+  })
+
   test('a caller can narrow a replay to some topics, but not widen it', async () => {
     await using server = await startTestServer()
     const { log } = server.server

@@ -46,7 +46,8 @@ export async function topicsWithin(
 export async function cursorsWithin(
   log: ServedLog,
   patterns: readonly TopicPattern[],
-  { prefix = '', consumer, markPlain, ...options }: Omit<OwnCursorsOptions, 'topic'> = {},
+  { prefix = '', consumer, markPlain, among, ...options }: Omit<OwnCursorsOptions, 'topic'>,
+  isVisible: (topics: string) => boolean,
 ): Promise<CursorDescription[]> {
   const { after, limit } = checkCursors(options)
   // Cursors are listed in the order of `topic:consumer`.
@@ -60,15 +61,19 @@ export async function cursorsWithin(
     })
   // The prefix '' has all cursors, and a caller that asks for a prefix wants those of its topics.
   if (prefix === '' && ranges.length > 0 && ranges.every(({ start }) => start !== '')) {
-    const among = patterns.map((one) => ('topic' in one ? one.topic : one))
     ranges.push({ pattern: { among }, start: nameOfPrefix('') })
   }
   const key = after && `${after.topic}:${after.consumer}`
   const found: CursorDescription[] = []
   for (const { pattern } of remaining(ranges, key)) {
-    const left = limit - found.length
-    if (left === 0) break
-    found.push(...(await log.cursors({ ...pattern, consumer, markPlain, after, limit: left })))
+    // The range of `jobs/*` also has the cursors of `jobs/dead-letters`, which belong to `jobs`.
+    for (let from = after; found.length < limit;) {
+      const left = limit - found.length
+      const page = await log.cursors({ ...pattern, consumer, markPlain, after: from, limit: left })
+      found.push(...page.filter(({ topic }) => isVisible(topic)))
+      if (page.length < left) break
+      from = page.at(-1)
+    }
   }
   return found
 }

@@ -12,7 +12,8 @@ import type { ReadTopics, TopicSelector } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { listNameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
-import { type CheckedTopics, checkReadTopics, isTopicList, readsTopic, covers } from './position.js'
+import { prefixSelects } from './letter-names.js'
+import { type CheckedTopics, checkReadTopics, isTopicList, readsTopic } from './position.js'
 
 export interface CursorTopics {
   readonly name: string
@@ -73,13 +74,20 @@ export function shareTopic(one: CheckedTopics, other: CheckedTopics): boolean {
   return one.prefix.startsWith(other.prefix) || other.prefix.startsWith(one.prefix)
 }
 
-/** Whether all topics of a cursor are among the allowed ones. */
-export function areAmong(selector: CheckedTopics, allowed: readonly TopicSelector[]): boolean {
-  if (selector.type === 'prefix') {
-    return allowed.some((one) =>
-      typeof one === 'string' ? one === '*' : selector.prefix.startsWith(one.prefix),
-    )
-  }
-  const topics = selector.type === 'list' ? selector.topics : [selector.topic]
-  return topics.every((topic) => allowed.some((one) => covers(one, topic)))
+/** Whether all topics of a cursor are among these. For permissions, pass `prefixCovers`, which includes dead letters. */
+export function areAmong(
+  selector: CheckedTopics,
+  others: readonly TopicSelector[],
+  isInPrefix: (prefix: string, topic: string) => boolean = prefixSelects,
+): boolean {
+  const isPrefix = selector.type === 'prefix'
+  const has = (one: TopicSelector, name: string): boolean =>
+    typeof one !== 'string'
+      ? isInPrefix(one.prefix, name)
+      : one === allTopics
+        ? isInPrefix('', name)
+        : !isPrefix && one === name
+  const names =
+    selector.type === 'list' ? selector.topics : [isPrefix ? selector.prefix : selector.topic]
+  return names.every((name) => others.some((one) => has(one, name)))
 }
