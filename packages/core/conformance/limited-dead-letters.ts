@@ -56,6 +56,20 @@ function openTests({ test }: Suite): void {
       assertEqual((await log.read('*', { deadLetters: true }).toArray()).length, 0)
     })
 
+    test(`count as lost if ${name} removes them after their hold`, { needs }, async (subject) => {
+      const { log, clock } = subject
+      await log.append('s/1', ['discarded', 'lost'])
+      clock.advance(2 * dayMs)
+      await giveUp(log, { prefix: 's/' }, 2)
+      await settle(log, 0, 'discard')
+      for (const days of [2, 11]) {
+        clock.advance(days * dayMs)
+        await limit(subject, dayMs)
+      }
+      const [{ failed = 0, lost } = {}] = await log.cursors({ topic: '*:s/' })
+      assertEqual({ failed, lost }, { failed: 0, lost: 1 })
+    })
+
     if (name === 'an expiry') continue
     test(
       `have the age of their event in ${name}, and count as lost`,
@@ -86,6 +100,19 @@ function openTests({ test }: Suite): void {
       }
     })
   }
+
+  test(
+    'count as lost in an expiry despite a retention of their own',
+    { needs: ['clock'] },
+    async (subject) => {
+      const { log, clock } = subject
+      await failJobs(log, ['lost'])
+      await log.setRetention(letters, null)
+      clock.advance(15 * dayMs)
+      await expireTopics(log, 's/', { ageMs: dayMs, clock })
+      assertEqual((await log.cursors({ topic: 's/1' }))[0]!.lost, 1)
+    },
+  )
 
   test(
     'yield to the limit of bytes, unless their hold has no bounds',
@@ -268,7 +295,7 @@ function otherEventTests({ test }: Suite): void {
   })
 
   test(
-    'go after an import once they are finished, and are held until then',
+    'go with their original after an import, and are held while they are open',
     { needs },
     async (subject) => {
       const { log, clock, inProcess } = subject
@@ -280,7 +307,11 @@ function otherEventTests({ test }: Suite): void {
       await log.append(letters, imported, { keepRecords: true })
       await settle(log, 0, 'discard')
       await inProcess.enforceRetention()
+      assertEqual(await textsIn(log, letters), ['discarded', 'open'])
+      await log.append('s/1', 'later')
+      await log.trim('s/1', { before: 2 })
       assertEqual(await textsIn(log, letters), ['open'])
+      await work(log, 's/1')
       clock.advance(3 * dayMs)
       await limits['a retention']!(subject, dayMs)
       assertEqual(await textsIn(log, letters), ['open'])

@@ -1,5 +1,6 @@
 /** Today's clients call a server of the last release, and its clients call today's server. */
 import type { BasicLogApi } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
@@ -64,6 +65,17 @@ describe.skipIf(!hasLastRelease()).each(cases)('a newer $newer over $way', ({ wa
     if (newer === 'client') expect(await log.topics({ deadLetters: true })).toContain(letters)
     const exported = await log.read('*', { deadLetters: true }).toArray()
     expect(exported.map(({ topic }) => topic)).toContain(letters)
+  })
+
+  test('expires the dead letters under a prefix', async () => {
+    for await (const { nack } of log.consumer('orders', 'mailer', { hold: false })) {
+      await nack({ permanent: true })
+      break
+    }
+    const { last } = await log.describe('orders/dead-letters')
+    const clock = manualClock(new Date(last.time.getTime() + 1000))
+    await goethe.expireTopics(log, 'order', { ageMs: 1, clock })
+    expect(await log.describe('orders/dead-letters')).toMatchObject({ count: 0 })
   })
 
   test('moves a cursor with a query', async () => {

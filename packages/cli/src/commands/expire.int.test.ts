@@ -37,6 +37,20 @@ test.for([
   expect(await run('--yes')).toEqual([{ ...result, events: 0, topics: 0 }])
 })
 
+test('a dry run leaves out the dead letters that a consumer holds', async () => {
+  {
+    data += '-jobs'
+    await using log = await openLog(data, { clock: manualClock(new Date('2019-05-01')) })
+    await log.append('jobs', 'bad')
+    for await (const { nack } of log.consumer('jobs', 'w', { hold: true })) {
+      await nack({ permanent: true })
+      break
+    }
+  }
+  const { stdout } = await goethe('expire', 'jobs*', '--age', '30d', '--dry-run')
+  expect(jsonLines(stdout)).toMatchObject([{ events: 1, held: 1 }])
+})
+
 test('without --yes, the command announces the removal and removes nothing', async () => {
   const { code, stderr } = await goethe(...expire, '--delete-empty')
   expect(stderr).toContain(

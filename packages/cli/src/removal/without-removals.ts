@@ -9,8 +9,9 @@ export function withoutRemovals(log: EventLogApi): ExpiryLog {
     topics: (options) => log.topics(options),
     describe: (topic) => log.describe(topic),
     history: (options) => log.history(options),
-    async trim(topic, options) {
-      const { count, throughSequence, heldBy } = await log.previewRemoval(topic, options)
+    cursors: (options) => log.cursors(options),
+    async trim(topic, { before }) {
+      const { count, throughSequence, heldBy } = await log.previewRemoval(topic, { before })
       return { count, throughSequence, heldBy }
     },
     async deleteTopic(topic) {

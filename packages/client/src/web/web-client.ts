@@ -52,6 +52,7 @@ import type {
   TrimResult,
   WaitingEvent,
 } from '@goethe/core'
+import { ArgumentError } from '@goethe/core'
 import {
   type CursorOwner,
   DeclaredHolds,
@@ -111,6 +112,7 @@ import {
   withPeriodRefusal,
   withTimeSpan,
   withoutIndex,
+  type OwnTrimOptions,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError, deleting } from '../connection/error-kinds.js'
@@ -402,7 +404,7 @@ export class WebClient implements BasicLogApi {
   }
 
   /** `close` may begin between the two calls of a trim by age, and must not drop the second one. */
-  async #trim(topic: string, options: TrimOptions): Promise<TrimResult> {
+  async #trim(topic: string, options: OwnTrimOptions): Promise<TrimResult> {
     const path = `${pathOf(topic)}/trim`
     const exact = await exactRemoteTrim(this, options, this.#clock)
     const first = checkTrim(topic, exact)
@@ -411,7 +413,14 @@ export class WebClient implements BasicLogApi {
       time === undefined
         ? { before: positionText(first) }
         : { before: textOfTime(time, true), byTime: true }
-    const json = await this.#holds.beforeRemoval(topic, () => this.#post<TrimJson>(path, body))
+    const { isExpiry } = options
+    const send = (): Promise<TrimJson> =>
+      this.#post<TrimJson>(path, { ...body, isExpiry }).catch((error: unknown) => {
+        // A server of release 0.14 refuses that field.
+        if (!isExpiry || !(error instanceof ArgumentError)) throw error
+        return this.#post<TrimJson>(path, body)
+      })
+    const json = await this.#holds.beforeRemoval(topic, send)
     return await trimResultOf(this, topic, time, trimOfJson(json))
   }
 

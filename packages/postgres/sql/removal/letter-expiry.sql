@@ -5,9 +5,11 @@
 -- its consumer, and goes only for the age of its original or for the limit of bytes.
 --
 -- An event without `isDefault`, such as a letter of release 0.14, goes only if `follows_source`
--- holds, and only for its own age or for the limit of bytes. An imported letter has no known
--- original, so its own age and id count. The same applies to the letter of another topic. Every
--- open letter has its hold.
+-- holds, and only for its own age or for the limit of bytes. The same applies to the letter of
+-- another topic. Every open letter has its hold.
+--
+-- An imported letter has the id of another log in its origin. So any event that has arrived before
+-- it may be its original.
 
 -- The `deadLetter` in the metadata of an event. The error may have text that jsonb refuses.
 create function goethe.origin_of(metadata text) returns jsonb language sql stable as $$
@@ -115,9 +117,9 @@ language sql stable as $$
       select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled)
 $$;
 
--- The id from which a bounded hold counts. A letter with a time of its own was imported, so its
--- origin has an id of another log.
-create function goethe.hold_start_of(e goethe.stored_events) returns bigint
+-- The latest id that the original can have, from which a bounded hold counts. A letter with a time
+-- of its own was imported.
+create function goethe.original_id_of(e goethe.stored_events) returns bigint
 language sql stable as $$
   select case when goethe.is_out_of_order(e.tags) then e.id else e.origin_ids[1] end
 $$;
@@ -146,7 +148,7 @@ begin
        and e.id > goethe.gone_through(of_topic)
        and e.origin_topics is not null
        and goethe.is_open_letter(e)
-       and goethe.holds_letter(e, goethe.hold_start_of(e) > bound_id)
+       and goethe.holds_letter(e, goethe.original_id_of(e) > bound_id)
      order by e.topic, e.id
      limit 1));
 end $$;
@@ -184,9 +186,17 @@ declare
   bound_id bigint := coalesce(
     (request->>'holdBoundId')::bigint, goethe.hold_bound_at(goethe.now(request)));
   bytes_left bigint := (goethe.topic_end(t.topic, goethe.last_id())).bytes - t.trimmed_bytes;
+  -- The first event of the source that stays.
+  first_id bigint := (
+    select id
+    from goethe.stored_events
+    where topic = any (array[source.topic]) and id > greatest(source.trimmed_id, planned_id)
+    order by topic, id
+    limit 1);
   through bigint := t.trimmed_id;
   count int := 0;
   e goethe.stored_events;
+  original_id bigint;
   is_letter boolean;
   is_deleted boolean;
   is_part boolean;
@@ -202,8 +212,9 @@ begin
   loop
     is_letter := e.origin_topics[1] is not distinct from request->>'lettersOf';
     is_deleted := source.topic is null or e.origin_ids[1] < source.first_id;
-    exit when is_letter and not is_deleted
-      and e.origin_ids[1] > greatest(source.trimmed_id, planned_id);
+    original_id := case
+      when is_letter and not is_deleted then goethe.original_id_of(e) else e.id end;
+    exit when is_letter and first_id <= original_id;
     bytes_left := bytes_left - greatest(octet_length(e.payload), 1);
     is_beyond_bytes := coalesce(bytes_left >= (request->>'letterBytes')::bigint, false);
     -- A deletion redacts its letters. Other letters without an original come from an import.
@@ -220,10 +231,8 @@ begin
         e.id, goethe.text_of_time(nullif(goethe.time_of(e.id, e.tags), e.id)), request)
     end;
     if e.origin_topics is not null and goethe.is_open_letter(e) then
-      exit when not is_expired or goethe.holds_letter(
-        e,
-        not is_beyond_bytes and bound_id
-          < case when is_letter and not is_deleted then goethe.hold_start_of(e) else e.id end);
+      exit when not is_expired
+        or goethe.holds_letter(e, not is_beyond_bytes and original_id > bound_id);
     else
       exit when not (is_expired or is_part);
     end if;

@@ -31,6 +31,7 @@ import {
   textOfTime,
   warnOfRedaction,
   withJson,
+  type OwnTrimOptions,
 } from '@goethe/core/internal'
 import { consistencyFromMessage, consistencyToMessage } from '../convert/consistency.js'
 import { cursorFromMessage, cursorToMessage, replayFromMessage } from '../convert/cursors.js'
@@ -269,13 +270,16 @@ const table = {
 
   trim: operation('trim', methods.trimTopic, {
     kind: 'write',
-    request: (topic, options) =>
+    request: (topic, options: OwnTrimOptions) =>
       create(messages.TrimTopicRequestSchema, {
         topic,
         before: trimPositionToMessage(topic, options),
+        isExpiry: options.isExpiry === true,
       }),
-    serve: async (log, { topic, before }) =>
-      trimToMessage(await log.trim(topic, trimOptionsFromMessage(before))),
+    async serve(log, { topic, before, isExpiry }) {
+      const options = { ...trimOptionsFromMessage(before), ...(isExpiry && { isExpiry }) }
+      return trimToMessage(await log.trim(topic, options))
+    },
     result: trimFromMessage,
   }),
 

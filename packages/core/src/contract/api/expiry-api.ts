@@ -35,7 +35,7 @@ export interface ExpireOptions {
 
 /** What a run of `expireTopics` has done. Runs that overlap may both count the same deletion. */
 export interface ExpireResult {
-  /** Number of events removed. */
+  /** Number of events removed, without the dead letters that have gone with their originals. */
   events: number
   /** Number of topics deleted. */
   topics: number

@@ -97,20 +97,21 @@ export class ExpiryRun {
   async #expire(topic: string): Promise<void> {
     const { deleteEmpty, before, holdBound } = this.#settings
     const { first, last } = await this.#log.describe(topic)
-    // The trim comes first, because only a trim tells consumers of the unfinished events that they lose.
-    if (first !== undefined && first.id < before) {
+    const isDeletable = deleteEmpty && last.id < before
+    // The trim comes first, because only a trim tells consumers of the unfinished events and dead letters that they lose.
+    if (isDeletable || (first !== undefined && first.id < before)) {
       const heldId = isLetterTopic(topic)
         ? await firstHeldLetter(this.#log, topic, before, holdBound)
         : undefined
-      const trimmed = await this.#log.trim(topic, { before: heldId ?? before })
+      const options = { before: heldId ?? before, isExpiry: true }
+      const trimmed = await this.#log.trim(topic, options)
       this.#result.events += trimmed.count
       if ((heldId ?? trimmed.heldBy) !== undefined) {
         this.#result.held++
         return
       }
     }
-    if (deleteEmpty && last.id < before && (await this.#delete(topic, last.id)))
-      this.#result.topics++
+    if (isDeletable && (await this.#delete(topic, last.id))) this.#result.topics++
   }
 
   /** Resolves with false if the topic has a new event, a hold or a scheduled event. */

@@ -225,7 +225,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       return sendJson(reply, toJson({ retention: null }))
     },
   )
-  app.post<{ Params: TopicParams; Body: { before: string } }>(
+  app.post<{ Params: TopicParams; Body: { before: string; isExpiry?: boolean } }>(
     '/topics/:topic/trim',
     {
       config: removal("A trim takes only 'before', in the body"),
@@ -251,7 +251,11 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const options = await trimOptionsOf(request, request.body.before, context)
+      const { before, isExpiry } = request.body
+      const options = {
+        ...(await trimOptionsOf(request, before, context)),
+        ...(isExpiry && { isExpiry }),
+      }
       const isTime = isTimePosition(options.before)
       const { lacksOldestLeft, ...result }: SentTrimResult = await logOf(request).trim(
         request.params.topic,

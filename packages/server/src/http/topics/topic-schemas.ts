@@ -59,7 +59,18 @@ export const retentionBody = object({
   count: retentionCount,
 })
 
-export const trimBody = object({ before: position, ...byTimeProperty }, ['before'])
+export const trimBody = object(
+  {
+    before: position,
+    ...byTimeProperty,
+    isExpiry: {
+      type: 'boolean',
+      description:
+        'The id stands for an age. So dead letters go as in a trim by time, and open ones count as lost',
+    },
+  },
+  ['before'],
+)
 
 export const previewQuery = object({
   before: { ...position, description: 'The position of a trim, in place of a retention' },

@@ -5,8 +5,9 @@
  * goes only for the age of its original or for the limit of bytes.
  *
  * An event without `isDefault`, such as a letter of release 0.14, goes only if `followsSource` holds, and only for its own age
- * or for the limit of bytes. An imported letter has no known original, so its own age and id count. The same applies to
- * the letter of another topic. Every open letter has its hold.
+ * or for the limit of bytes. The same applies to the letter of another topic. Every open letter has its hold.
+ *
+ * An imported letter has the id of another log in its origin. So any event that has arrived before it may be its original.
  */
 import type { DeadLetterOrigin } from '../../../contract/api/dead-letter-api.js'
 import type { LogEvent } from '../../../contract/api/log-event.js'
@@ -19,7 +20,6 @@ import { isGoetheError } from '../../../contract/errors.js'
 import { carriedMs } from '../../../contract/format/time-tags.js'
 import { isTooOld } from '../../../contract/removal/age-bounds.js'
 import type { RetentionTime } from '../../../contract/removal/retention-time.js'
-import { higher } from '../../../contract/time/places.js'
 import { ownerOf } from '../../consumer/dead-letters/letter-owners.js'
 import { SameNameCursors } from '../../cursor/same-name-cursors.js'
 import type { Effect } from '../../history/span-writer.js'
@@ -83,7 +83,7 @@ export async function letterHolderOf(
   for await (const event of context.readUpToDamage(topic, undefined, 0n)) {
     const origin = isOpen(event) ? originOf(event) : undefined
     if (origin?.topic !== source) continue
-    if (await isHeld(cursors, origin, holdStartOf(event, origin) > context.holdBoundId()))
+    if (await isHeld(cursors, origin, originalIdOf(event, origin) > context.holdBoundId()))
       return origin.consumer
   }
   return undefined
@@ -116,7 +116,8 @@ export async function findExpiredLetters(
       if (record?.retention && !isFollowed) break
       const id = BigInt(origin?.id ?? 0)
       const isDeleted = source.createdId === undefined || id < source.createdId
-      if (!isDeleted && id > source.trimmedId) break
+      const originalId = origin && !isDeleted ? originalIdOf(event, origin) : event.id
+      if (origin && source.firstId !== undefined && source.firstId <= originalId) break
       bytesLeft -= Math.max(event.payload.length, 1)
       const isBeyondBytes = time !== undefined && bytesLeft >= (source.limits.bytes ?? Infinity)
       // A deletion redacts its letters. Other letters without an original have come through an import.
@@ -129,8 +130,7 @@ export async function findExpiredLetters(
         (isPart && !isDeleted
           ? isOld(id, originMsOf(origin!))
           : isOld(event.id, carriedMs(event.attributes)))
-      const holdStart = origin && !isDeleted ? holdStartOf(event, origin) : event.id
-      const isYoung = !isBeyondBytes && holdStart > holdBoundId
+      const isYoung = !isBeyondBytes && originalId > holdBoundId
       const goes =
         found && isOpen(event)
           ? isExpired && !(await isHeld(cursors, found, isYoung))
@@ -147,7 +147,8 @@ export async function findExpiredLetters(
 
 interface Source {
   readonly createdId: bigint | undefined
-  readonly trimmedId: bigint
+  /** The id of the first event that stays. */
+  readonly firstId: bigint | undefined
   readonly limits: Retention
   readonly isFollowed: boolean
 }
@@ -158,18 +159,20 @@ async function describeSource(
   letters: string,
   planned: LetterBounds['planned'],
 ): Promise<Source> {
-  const { record, trimmed } = await context.states.load(name)
+  const { record } = await context.states.load(name)
   const isFollowed = followsSource(
     await retentionOf(context, letters),
     await retentionOf(context, name),
   )
   const limits = planned?.retention ?? (await limitsOf(context, name))
-  const trimmedId = higher(trimmed.id, planned?.throughId ?? 0n)
-  return { createdId: record?.createdId, trimmedId, limits, isFollowed }
+  const source = { createdId: record?.createdId, firstId: undefined, limits, isFollowed }
+  for await (const { id } of context.readUpToDamage(name, undefined, planned?.throughId ?? 0n))
+    return { ...source, firstId: id }
+  return source
 }
 
-/** The id from which a bounded hold counts. A letter with a time of its own was imported, so its origin has an id of another log. */
-function holdStartOf(letter: LogEvent, origin: DeadLetterOrigin): bigint {
+/** The latest id that the original can have, from which a bounded hold counts. A letter with a time of its own was imported. */
+function originalIdOf(letter: LogEvent, origin: DeadLetterOrigin): bigint {
   return carriedMs(letter.attributes) === undefined ? BigInt(origin.id) : letter.id
 }
 
