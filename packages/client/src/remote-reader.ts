@@ -21,10 +21,11 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
     try {
       const takesAll = this.#bounds.limit === Infinity
       const events = (takesAll ? await source.load() : undefined) as Event[] | undefined
-      return (
-        events ??
-        (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray(drain))
-      )
+      if (events !== undefined) return events
+      // A read that a trim has overtaken begins again with a new source.
+      const unused = [source]
+      const open = (): Promise<ReadSource> => Promise.resolve(unused.pop() ?? this.#open())
+      return await new Reader<Event>(open, this.#bounds).toArray(drain)
     } finally {
       this.mayBeTorn ||= source.mayBeTorn
       this.#loading.delete(source)

@@ -126,7 +126,7 @@ async function act(log: EventLogApi, pick: () => string, random: () => number): 
 
 async function checkTopic(log: EventLogApi, topic: string): Promise<void> {
   let lastId = 0n
-  for await (const { id } of log.read(topic)) {
+  for await (const { id } of log.read(topic, { skipTrimmed: true })) {
     assert(id > lastId, `event ${id} of '${topic}' comes behind ${lastId}`)
     lastId = id
   }
@@ -134,7 +134,7 @@ async function checkTopic(log: EventLogApi, topic: string): Promise<void> {
 
 async function checkAll(log: EventLogApi): Promise<void> {
   let lastId = 0n
-  for await (const { id } of log.read('*')) {
+  for await (const { id } of log.read('*', { skipTrimmed: true })) {
     assert(id > lastId, `event ${id} comes behind ${lastId}`)
     lastId = id
   }
@@ -142,7 +142,7 @@ async function checkAll(log: EventLogApi): Promise<void> {
 
 async function followAll(log: EventLogApi): Promise<void> {
   let lastId = 0n
-  for await (const { id, topic } of log.read('*', { follow: true })) {
+  for await (const { id, topic } of log.read('*', { follow: true, skipTrimmed: true })) {
     assert(id > lastId, `event ${id} comes behind ${lastId}`)
     lastId = id
     if (topic === 'end') return

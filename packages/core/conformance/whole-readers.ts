@@ -110,6 +110,36 @@ export function wholeReaderTests({ group, test }: Suite): void {
           )
       })
 
+      const needs = removal.retention || name === 'expireTopics' ? byHand : {}
+      test(`a follower gets all events or rejects after ${name}`, needs, async (subject) => {
+        const { log } = subject
+        await log.append('junk', 'x')
+        await log.append('sales-notes', 'first')
+        const selections: ReadTopics[] = [['sales', 'sales-notes'], { prefix: 'sales' }, '*']
+        const followers = await Promise.all(
+          selections.flatMap((topics) =>
+            [false, true].map(async (skipTrimmed) => {
+              const reader = log.read(topics, { follow: true, skipTrimmed })
+              const events = reader[Symbol.asyncIterator]()
+              while ((await events.next()).value.topic !== 'sales-notes');
+              return { events, skipTrimmed }
+            }),
+          ),
+        )
+        await fill(subject, removal, needs === byHand)
+        await remove(subject, removal)
+        // An erasure makes a log drop the events that it keeps in memory for followers.
+        await log.deleteTopic('junk')
+        await log.append('sales-notes', 'last')
+        for (const [index, { events, skipTrimmed }] of followers.entries()) {
+          const got = await salesBeforeNote(events).catch(unlessRefused)
+          const isRight = skipTrimmed
+            ? got !== undefined
+            : got === undefined || got === eventCount || removal.deletes === true
+          assert(isRight, `Follower ${index} has ${got} events after ${name}`)
+        }
+      })
+
       // Retention redacts no event before a cursor has passed it, and a deletion takes the cursors along.
       if (removal.hasLateEvent || removal.deletes) continue
       test(`a cursor gets all events or rejects during ${name}`, byHand, async (subject) => {
@@ -161,6 +191,46 @@ export function wholeReaderTests({ group, test }: Suite): void {
       }
     }
 
+    for (const before of [2950, 'end'] as const) {
+      const title = `a loop gets all events or rejects if a trim before ${before} overtakes it`
+      test(title, { cost: 'long' }, async ({ log }) => {
+        for (let count = 0; count < 30; count++) await log.append('sales', Array(100).fill('sold'))
+        // Under a prefix, only a later event of the topic shows the loss.
+        const loops = Object.entries(selectors)
+          .filter(([name]) => name !== 'a prefix' || before !== 'end')
+          .map(([name, select]) => ({
+            name,
+            events: log.read(select('sales'))[Symbol.asyncIterator](),
+          }))
+        for (const { events } of loops) await events.next()
+        await log.trim('sales', { before })
+        for (const { name, events } of loops) {
+          const got = await salesBeforeNote(events).catch(unlessRefused)
+          assert(got === undefined || got === 2999, `A loop over ${name} has ${got} further events`)
+        }
+      })
+    }
+
+    // A server's follower could fetch between the steps of the deletion.
+    test(
+      'a follower goes on beside earlier trims, redactions and a deletion',
+      { needs: ['inProcess'] },
+      async ({ log }) => {
+        await log.append('sales-notes', 'first')
+        for (let count = 0; count < 12; count++) await log.append('sales', Array(100).fill('sold'))
+        await log.append('sales-old', ['gone', { payload: 'kept', tags: ['secret'] }])
+        await log.trim('sales-old', { before: 2 })
+        const events = log.read({ prefix: 'sales' }, { follow: true })[Symbol.asyncIterator]()
+        await events.next()
+        await log.redact('sales-old', { match: { tags: ['secret'] }, reason: 'test' })
+        await log.setRetention('sales-old', { count: 10 })
+        await log.append('sales-new', 'deleted')
+        await log.deleteTopic('sales-new')
+        await log.append('sales-notes', 'last')
+        assertEqual(await salesBeforeNote(events), 1200)
+      },
+    )
+
     test('a follower that keeps up goes on beside trims', async ({ log }) => {
       await log.append('sales', ['gone', 'first'])
       await log.trim('sales', { before: 2 })
@@ -201,14 +271,28 @@ export function wholeReaderTests({ group, test }: Suite): void {
   })
 }
 
-async function fill({ log, clock }: Subject, { retention, hasLateEvent }: Removal): Promise<void> {
+/** Counts the events of the topic 'sales' up to the next note or the end, and ends the read. */
+async function salesBeforeNote(events: AsyncIterator<LogEvent>): Promise<number> {
+  let sales = 0
+  for await (const { topic } of { [Symbol.asyncIterator]: () => events }) {
+    if (topic === 'sales-notes') break
+    if (topic === 'sales') sales++
+  }
+  return sales
+}
+
+async function fill(
+  { log, clock }: Subject,
+  { retention, hasLateEvent }: Removal,
+  waits = true,
+): Promise<void> {
   for (let index = 0; index < eventCount; index++) {
     const isLate = hasLateEvent === true && index === 1
     const time = isLate ? new Date(dateOf(clock.now()).getTime() - 200 * dayMs) : undefined
     await log.append('sales', { payload: 'sold', tags: match.tags, time })
   }
   if (retention !== undefined) await log.setRetention('sales', retention)
-  clock.advance(2 * dayMs)
+  if (waits) clock.advance(2 * dayMs)
 }
 
 function remove(subject: Subject, removal: Removal): Promise<unknown> {

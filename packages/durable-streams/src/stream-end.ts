@@ -26,6 +26,7 @@ export async function endOf(log: StreamLog, stream: Stream): Promise<Place> {
   for await (const event of log.read(literally(topic), {
     from: { after: end.id },
     to: last.id + 1n,
+    skipTrimmed: true,
   })) {
     // Trimmed events may have kept the stream alive up to this one.
     const isAfterTrim = event.sequence > 1 && event.sequence !== end.sequence + 1

@@ -61,6 +61,7 @@ export async function pageOf(
     for await (const event of log.read(literally(topic), {
       from: { after: after.id },
       to,
+      skipTrimmed: true,
       signal,
     })) {
       // The topic may have been created again after the range began, with sequences from 1.

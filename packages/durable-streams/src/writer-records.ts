@@ -61,7 +61,7 @@ export async function compactWriterRecords(
   const latest = new Map<string, LogEvent>()
   let count = 0
   let after = 0n
-  for await (const event of log.read(literally(topic))) {
+  for await (const event of log.read(literally(topic), { skipTrimmed: true })) {
     for (const tag of event.tags) latest.set(tag, event)
     after = event.id
     count++

@@ -119,6 +119,7 @@ export class StreamReader {
     const reader = this.#log.read(literally(topic), {
       from: from > 1n ? Number(from) : 'start',
       limit: Number(smallest(maxCount, atLeastZero(to - from + 1n))),
+      skipTrimmed: true,
       consistency: this.#consistency,
     })
     // An embedded log tells of removals without a second read.

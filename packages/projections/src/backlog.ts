@@ -37,7 +37,12 @@ export class Backlog {
   async *#read(options: ReadOptions): AsyncGenerator<LogEvent[], void, undefined> {
     const { topics, match } = this.#source
     const { selector } = checkRead(topics, { match })
-    const reader = this.#log.read(topics, { ...options, from: { after: this.#lastId }, match })
+    const reader = this.#log.read(topics, {
+      ...options,
+      from: { after: this.#lastId },
+      match,
+      skipTrimmed: true,
+    })
     for await (const events of reader.batches()) {
       const own = events.filter((event) => !isCopyWithin(selector, event))
       if (own.length > 0) yield own

@@ -276,7 +276,7 @@ export class Projection<
         if (standsBy) await this.#standby.awaitReturn(signal)
         standsBy = false
         const standing = await this.#applyStored(signal, attempts)
-        await this.#applyAfter(standing, { follow: true, skipTrimmed: true, signal }, attempts)
+        await this.#applyAfter(standing, { follow: true, signal }, attempts)
       } catch (error) {
         if (this.#closing.signal.aborted) return
         if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
@@ -451,7 +451,8 @@ export class Projection<
 
   #batches(options: ReadOptions): AsyncIterable<LogEvent[]> {
     const { topics, match } = this.#source
-    return this.#log.read(topics, { ...options, match }).batches()
+    // `Continuity` looks for gaps, and knows which of them matter.
+    return this.#log.read(topics, { ...options, match, skipTrimmed: true }).batches()
   }
 
   /** Over several topics, false for dead letters of events among them. */

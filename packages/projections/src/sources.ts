@@ -32,7 +32,7 @@ export async function firstOnlyIn(
   const selector = checkReadTopics(source.topics)
   const known = others.map(({ topics, match }) => ({ topics, query: checkQuery(match) }))
   const options = { ...range, match: rest.match, consistency: 'linearizable' } as const
-  for await (const event of log.read(rest.topics, options)) {
+  for await (const event of log.read(rest.topics, { ...options, skipTrimmed: true })) {
     const isKnown = known.some(
       ({ topics, query }) => selects(topics, event.topic) && matchesEvent(query, event),
     )

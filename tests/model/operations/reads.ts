@@ -111,9 +111,15 @@ export async function read(
   // A live read must end with the same answer if any topic has an event at or beyond its end.
   const isPassed = typeof to === 'bigint' && world.history.present.some(({ id }) => id >= to)
   const follow = isPassed && !reverse && from === undefined
+  // The judge allows for the events that a trim takes during the read.
+  const skips = knowsSkipTrimmed(world) && { skipTrimmed: true }
   const answer = await world.ask(
     ['read', question],
-    () => orCode(take(world.log.read(topics, { follow, ...asked, ...page })), 'GOETHE_CONFLICT'),
+    () =>
+      orCode(
+        take(world.log.read(topics, { follow, ...asked, ...page, ...skips })),
+        'GOETHE_CONFLICT',
+      ),
     (events, span) => {
       const judged = { ...question, follow }
       if (typeof events !== 'string') return judgeRead(promise, world.history, judged, events, span)
@@ -195,12 +201,14 @@ export async function follow(world: World): Promise<void> {
     } catch (error) {
       const { topic, firstSequence } =
         (error as { details?: Record<string, unknown> }).details ?? {}
-      isOvertaken = !skipTrimmed && String(error).includes('This live read has missed')
+      isOvertaken = !skipTrimmed && String(error).includes('This read has missed')
       if (!isOvertaken) throw error
-      const missed = history.present.find(
-        (event) => event.topic === topic && event.sequence === firstSequence,
+      // Only the sequences tell which event it was.
+      const suspects = history.events.filter(
+        (event) => event.topic === topic && event.sequence === (firstSequence ?? event.sequence),
       )
-      if (missed?.staysIn(question, span) && !history.mayBeDeleted(topics, span)) throw error
+      const hasAll = suspects.length > 0 && suspects.every((event) => event.staysIn(question, span))
+      if (hasAll && !history.mayBeDeleted(topics, span)) throw error
     }
   })
   round.stops.push(async () => round.isInterrupted && reader.close())

@@ -154,7 +154,7 @@ async function continuesBackwards(
   const direction = new TimeDirection()
   const from = { after: resumeAfter ?? 0n }
   let start: LogEvent | undefined
-  for await (const event of log.read(first.topic, { from, limit: stepsMax })) {
+  for await (const event of log.read(first.topic, { from, limit: stepsMax, skipTrimmed: true })) {
     start ??= event
     direction.add(BigInt(event.time.getTime()))
   }

@@ -32,6 +32,7 @@ import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, FilterOptions, CsvOptions {
   output?: string
+  skipTrimmed?: true
 }
 
 /** Takes lines, and puts them in their final place in `finish`. */
@@ -48,6 +49,7 @@ export function exportCommand(shell: Shell): Command {
       '-o, --output <file>',
       'write to this file; .csv or .tsv makes a table, and .gz compresses',
     )
+    .option('--skip-trimmed', 'go on if a trim overtakes the export')
     .action(async (topics: TopicSelector, typed: Options) => {
       const { output, notes, signal } = shell
       const options = withFormatOfName(typed)
@@ -68,7 +70,8 @@ export function exportCommand(shell: Shell): Command {
         const sink = await sinkOf(shell, options.output)
         let events = 0
         try {
-          for await (const batch of chunksOf(log.read(topics, { signal, ...filters }).batches())) {
+          const reader = log.read(topics, { signal, skipTrimmed: options.skipTrimmed, ...filters })
+          for await (const batch of chunksOf(reader.batches())) {
             await sink.write(print(batch))
             events += batch.length
             progress?.update(events)

@@ -43,7 +43,7 @@ export function readCommand(shell: Shell): Command {
     ),
   )
     .option('-F, --follow', 'wait for new events at the end; stop with Ctrl-C')
-    .option('--skip-trimmed', 'with --follow, go on if a trim overtakes the read')
+    .option('--skip-trimmed', 'go on if a trim overtakes the read')
     .option(
       '-p, --payload <form>',
       'format of payloads: auto, text, json, hex, base64 or raw',

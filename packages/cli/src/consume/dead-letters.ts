@@ -110,7 +110,7 @@ async function waitingIn(
   const { sequence = 0, acknowledgedAhead = 0 } = noted ?? {}
   const settled = acknowledgedAhead > 0 ? await settledRanges(log, topic) : []
   let at = 0
-  for await (const event of log.read(topic, { from, match, signal })) {
+  for await (const event of log.read(topic, { from, match, signal, skipTrimmed: true })) {
     while (at < settled.length && settled[at]!.to < event.sequence) at++
     if (at < settled.length && settled[at]!.from <= event.sequence) continue
     const origin = originOf(event)

@@ -173,7 +173,13 @@ async function sample(log: EventLogApi, signal: AbortSignal): Promise<Finding> {
   const read = new Set<bigint>()
   try {
     for (const reverse of [false, true]) {
-      const reader = log.read('*', { reverse, limit: sampleEvents, deadLetters: true, signal })
+      const reader = log.read('*', {
+        reverse,
+        limit: sampleEvents,
+        deadLetters: true,
+        skipTrimmed: true,
+        signal,
+      })
       for await (const { id } of reader) read.add(id)
     }
   } catch (error) {

@@ -83,7 +83,7 @@ async function someEvent(
   test: (event: LogEvent) => boolean,
 ): Promise<LogEvent | undefined> {
   for (const reverse of [false, true]) {
-    for await (const event of log.read(topic, { reverse, limit: sampleEvents }))
+    for await (const event of log.read(topic, { reverse, limit: sampleEvents, skipTrimmed: true }))
       if (test(event)) return event
   }
   return undefined

@@ -98,6 +98,7 @@ import {
   plainTopicOf,
   readStarTopic,
   shareRetentions,
+  lostTopic,
   starCheckOf,
   textOfTime,
   timeOfTrim,
@@ -286,8 +287,9 @@ export class WebClient implements BasicLogApi {
             const id = await this.#starts.idOf(selector, time, { consistency, signal })
             return new LiveEvents(this.#requests, { ...request, from: { type: 'id', id } })
           }
-    const openChecked = async () => withoutGaps(await open())
-    return new WebReader<EventOf<Shape>>(bounds.refusesGaps ? openChecked : open, signal)
+    const openChecked = async () =>
+      withoutGaps(await open(), (trimmedAfter) => lostTopic(this, topics, { trimmedAfter }))
+    return new WebReader<EventOf<Shape>>(bounds.refusesGaps ? openChecked : open, signal, !follow)
   }
 
   seek(

@@ -13,7 +13,11 @@ export async function hasRivalImport(
 ): Promise<boolean> {
   let hasOtherEvents = false
   for (const { event, sequence } of expected) {
-    const reader = log.read(event.topic, { from: sequence! + 1, consistency: 'linearizable' })
+    const reader = log.read(event.topic, {
+      from: sequence! + 1,
+      consistency: 'linearizable',
+      skipTrimmed: true,
+    })
     for await (const stored of reader) {
       if (event.time === undefined) return true
       if (stored.time.getTime() === millisecondOf(event.time) && hasSameContent(event, stored))

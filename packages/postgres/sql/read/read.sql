@@ -6,7 +6,9 @@
 -- `lines` has a line for each event (see `line_of`), and `payloads` their payloads in base64. The
 -- page ends with the event that reaches `bytes_max`. `removal` is the number of the log's last
 -- removal. A reader passes it to its later pages, and `is_torn` then tells whether a removal has
--- taken events that the reader has not reached.
+-- taken events that the reader has not reached. A reader that must get all events also passes
+-- `checked`: the `removal` of its last page, and the id up to which it has got them. If a later
+-- trim has gone beyond that id, `is_torn` is 'lost:' and the topic.
 --
 -- The order of time is that of the ids, unless the topics have events out of order. So the first
 -- page of a read by time is an ordinary request, with the two places of its `period`. Only if the
@@ -29,7 +31,8 @@ begin
     select *
     from jsonb_to_recordset(requests) as (
       search jsonb, after bigint, through bigint, count_max int, bytes_max int, backwards boolean,
-      removal bigint, period numeric[], early_period numeric[], time_mark bigint, floors jsonb)
+      removal bigint, period numeric[], early_period numeric[], time_mark bigint, floors jsonb,
+      checked bigint[])
   loop
     asked.search := goethe.search_of_read(asked.search);
     asked.through := least(asked.through, mark);
@@ -80,6 +83,17 @@ begin
           and removed.removed_id > asked.after
           and goethe.has_topic(s, removed.topic)
         limit 1);
+    end if;
+    if asked.checked[1] < removal::bigint then
+      s := jsonb_populate_record(null::goethe.search, asked.search);
+      is_torn := coalesce((
+        select 'lost:' || removed.topic
+        from goethe.removals removed
+        where removed.number > asked.checked[1]
+          and removed.last_trim > asked.checked[1]
+          and removed.removed_id > asked.checked[2]
+          and goethe.has_topic(s, removed.topic)
+        limit 1), is_torn);
     end if;
     return next;
   end loop;

@@ -17,11 +17,13 @@ end $$;
 -- Notes that a topic has lost its events up to an id.
 create function goethe.note_trim(of_topic text, through bigint, now bigint) returns void
 language plpgsql as $$
+declare
+  next bigint := goethe.next_removal(now);
 begin
-  insert into goethe.removals (topic, number, removed_id)
-  values (of_topic, goethe.next_removal(now), through)
+  insert into goethe.removals (topic, number, last_trim, removed_id)
+  values (of_topic, next, next, through)
   on conflict (topic) do update
-  set number = excluded.number, removed_id = through, is_deleted = false;
+  set number = next, last_trim = next, removed_id = through, is_deleted = false;
 end $$;
 
 create function goethe.note_redaction(topics text[], now bigint) returns void language plpgsql as $$
@@ -42,6 +44,7 @@ begin
   update goethe.removals
   set number = goethe.next_removal(now),
     redaction = 0,
+    last_trim = null,
     is_deleted = true,
     deleted_id = case when not starts_with(topic, '.stream/') then removed_id end,
     deleted_at_id = goethe.last_id()

@@ -2,8 +2,8 @@
  * The events of one iteration of a read, page by page.
  *
  * A read without `follow` ends at the mark that its first page has seen. Each page has a snapshot of its own, so a
- * trim can take events between two pages. The later page reports that, and `toArray` then begins again. A live
- * read waits for the watcher at the end, and goes on through an outage of the database.
+ * trim can take events between two pages. The later page reports that, and `toArray` then begins again, while a
+ * loop rejects. A live read waits for the watcher at the end, and goes on through an outage of the database.
  *
  * A period begins as a read by ids. If its first page finds events out of order in its topics, it goes by their times.
  */
@@ -18,6 +18,7 @@ import {
   LiveEnd,
   abortedError,
   isGoetheError,
+  missedByRead,
   onAbort,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
@@ -25,7 +26,7 @@ import { idMax } from '../database/ids.js'
 import { pageEventsMax } from '../limits.js'
 import type { Search } from '../operations/fields.js'
 import { PagesAhead } from './pages-ahead.js'
-import type { Page, Pages } from './pages.js'
+import type { Page, PageRequest, Pages } from './pages.js'
 import { findReach } from './reach.js'
 import { TimeOrder } from './time-order.js'
 
@@ -52,6 +53,8 @@ export interface SourceOptions {
   readonly period?: Places | undefined
   /** See `PageRequest`. */
   readonly expired?: boolean | undefined
+  /** See `CheckedRead`. */
+  readonly watchesTrims?: boolean | undefined
   /** Called with whether the first page was the whole read. */
   readonly onFirstPage?: ((isWhole: boolean) => void) | undefined
   /** Called for each page, with the number of the log's last removal. */
@@ -72,6 +75,8 @@ export class PageSource implements RangeSource<EventList> {
   #awaitedSequence: number | undefined
   #left: number
   #removal: string | undefined
+  /** The watcher moves `#after` without a look at trims, so the next page asks from here. */
+  #checked: PageRequest['checked']
   #hasPage = false
   #erasures = 0
   #isAtEnd = false
@@ -107,6 +112,7 @@ export class PageSource implements RangeSource<EventList> {
     if (this.#timeOrder !== undefined) this.#timeOrder.rewind(id)
     else if (this.#options.backwards) this.#through = id
     else this.#after = id - 1n
+    this.#checked &&= { ...this.#checked, after: this.#after }
     this.#erasures = this.#context.erasures.count
     this.#isAtEnd = false
     this.#left = this.#options.limit
@@ -157,6 +163,7 @@ export class PageSource implements RangeSource<EventList> {
       countMax: Math.min(needed, pageEventsMax),
       backwards,
       removal: this.#removal,
+      checked: this.#checked,
       isFirst: !this.#hasPage,
       period: this.#hasPage ? undefined : period,
       expired: this.#options.expired,
@@ -189,7 +196,8 @@ export class PageSource implements RangeSource<EventList> {
   }
 
   /** Moves behind a page, and returns its events for the reader. */
-  #take({ events, isFull, through, removal, isTorn, isByTime }: Page): LogEvent[] {
+  #take({ events, isFull, through, removal, isTorn, isByTime, lostTopic }: Page): LogEvent[] {
+    if (lostTopic !== undefined) throw missedByRead(lostTopic)
     const { backwards, follow, period, onFirstPage } = this.#options
     if (isByTime) this.#timeOrder ??= new TimeOrder(period!, through, backwards)
     if (this.#removal === undefined && !follow) {
@@ -207,6 +215,9 @@ export class PageSource implements RangeSource<EventList> {
     else if (follow && through > this.#after) this.#after = through
     const reached = this.#skipEarly(events)
     this.#left -= reached.length
+    const mayMiss = this.#awaitedSequence === undefined && this.#after < this.#through
+    this.#checked =
+      this.#options.watchesTrims && mayMiss ? { removal, after: this.#after } : undefined
     return reached
   }
 

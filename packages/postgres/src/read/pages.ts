@@ -24,6 +24,8 @@ export interface PageRequest {
   readonly backwards: boolean
   /** The `removal` of the reader's first page. */
   readonly removal?: string | undefined
+  /** Asks for `lostTopic`: the `removal` of the last page, and the id up to which the reader has got all events. */
+  readonly checked?: { readonly removal: string; readonly after: bigint } | undefined
   /** True if the page must not miss a pending event. */
   readonly isFirst?: boolean | undefined
   /** For a read by time: the places by which the log goes if the topics have events out of order. */
@@ -47,6 +49,8 @@ export interface Page {
   /** See `read` in read.sql. */
   readonly removal: string
   readonly isTorn: boolean
+  /** A topic from which a trim has removed events behind the request's `checked`. */
+  readonly lostTopic: string | undefined
 }
 
 interface QueuedRead {
@@ -62,6 +66,7 @@ const selection = '*, is_torn as torn from goethe.read($1)'
 export const noPlaces: Places = { low: 0n, high: 0n }
 
 const timePrefix = 'time:'
+const lostPrefix = 'lost:'
 
 export class Pages {
   readonly #database: Database
@@ -113,6 +118,7 @@ export class Pages {
       bytes_max: pageBytesMax,
       backwards: request.backwards,
       removal: request.removal,
+      checked: request.checked && [request.checked.removal, textOfId(request.checked.after)],
       ...(request.period && periodFields(request.period)),
       time_mark: request.timeMark?.toString(),
       floors: request.period && !request.expired ? floors : undefined,
@@ -166,5 +172,8 @@ function pageOf({ countMax }: PageRequest, row: Row): Page {
     isByTime,
     removal: row['removal']!,
     isTorn: row['torn'] !== null,
+    lostTopic: row['torn']?.startsWith(lostPrefix)
+      ? row['torn'].slice(lostPrefix.length)
+      : undefined,
   }
 }

@@ -188,8 +188,8 @@ export function readOptions(request: messages.ReadRequest, signal: AbortSignal):
     deadLetters,
     reverse,
     follow,
-    // The client compares the sequences, also across its connections.
-    skipTrimmed: true,
+    // A client of release 0.14 could not turn this check off.
+    skipTrimmed: request.refuseGaps !== true,
     signal,
     limit: limit === undefined ? undefined : Number(limit),
     ...boundsFromMessage(request),

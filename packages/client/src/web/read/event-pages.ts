@@ -20,6 +20,8 @@ interface Page {
 export class EventPages implements EventSource {
   /** Lets the next server check that it continues the same history. */
   point: string | undefined
+  /** Set if the event that a page has announced behind this id was gone, with all later ones. */
+  cutAfter: bigint | undefined
   readonly #requests: Requests
   readonly #request: ReadRequest
   #query: Query
@@ -27,6 +29,7 @@ export class EventPages implements EventSource {
   /** Many loops end early, so the first page is small. */
   #pageEvents = 100
   #isOver = false
+  #lastId: bigint | undefined
 
   constructor(requests: Requests, request: ReadRequest) {
     this.#requests = requests
@@ -50,7 +53,10 @@ export class EventPages implements EventSource {
     this.point = point ?? this.point
     this.#left -= events.length
     this.#isOver = next === undefined
-    return events.length === 0 ? undefined : events.map(eventOfJson)
+    const page = events.map(eventOfJson)
+    if (page.length === 0) this.cutAfter = this.#lastId
+    this.#lastId = page.at(-1)?.id
+    return page.length === 0 ? undefined : page
   }
 
   close(): void {

@@ -1,20 +1,37 @@
 /** Iterates over events that come from a server in batches. */
 import type { AbortSignalLike, DisposableReader, LogEvent } from '@goethe/core'
-import { EventIterator, FollowerGaps, abortedError } from '@goethe/core/internal'
+import {
+  EventIterator,
+  SequenceGaps,
+  abortedError,
+  isMissedByRead,
+  missedByRead,
+} from '@goethe/core/internal'
 
 /** The events of one iteration. */
 export interface EventSource {
   /** Returns at least one event, or undefined at the end. */
   next(): Promise<LogEvent[] | undefined>
+  /** See `EventPages`. */
+  readonly cutAfter?: bigint | undefined
   /** Ends the connection, if there is one. */
   close(): void
 }
 
-/** Makes a source reject at a gap in the sequences. */
-export function withoutGaps(source: EventSource): EventSource {
-  const gaps = new FollowerGaps()
+/** Makes a source reject if a trim has overtaken it between two requests. */
+export function withoutGaps(
+  source: EventSource,
+  findLostTopic: (after: bigint) => Promise<string | undefined>,
+): EventSource {
+  const gaps = new SequenceGaps()
   return {
-    next: () => source.next().then((events) => events && gaps.check(events)),
+    async next() {
+      const events = await source.next()
+      if (events !== undefined) return gaps.check(events)
+      const topic = source.cutAfter === undefined ? undefined : await findLostTopic(source.cutAfter)
+      if (topic !== undefined) throw missedByRead(topic)
+      return undefined
+    },
     close: () => source.close(),
   }
 }
@@ -22,9 +39,16 @@ export function withoutGaps(source: EventSource): EventSource {
 export class WebReader<Event extends LogEvent = LogEvent> implements DisposableReader<Event> {
   readonly #open: () => EventSource | Promise<EventSource>
   readonly #signal: AbortSignalLike | undefined
+  readonly #readsAgain: boolean
   readonly #running = new Set<Batches | EventIterator>()
 
-  constructor(open: () => EventSource | Promise<EventSource>, signal: AbortSignalLike | undefined) {
+  /** With `readsAgain`, `toArray` begins again if a trim overtakes it. */
+  constructor(
+    open: () => EventSource | Promise<EventSource>,
+    signal: AbortSignalLike | undefined,
+    readsAgain = false,
+  ) {
+    this.#readsAgain = readsAgain
     this.#signal = signal
     this.#open = open
   }
@@ -47,8 +71,13 @@ export class WebReader<Event extends LogEvent = LogEvent> implements DisposableR
 
   async toArray(): Promise<Event[]> {
     const all: Event[] = []
-    for await (const events of this.batches()) for (const event of events) all.push(event)
-    return all
+    try {
+      for await (const events of this.batches()) for (const event of events) all.push(event)
+      return all
+    } catch (error) {
+      if (!this.#readsAgain || !isMissedByRead(error)) throw error
+      return await this.toArray()
+    }
   }
 
   async close(): Promise<void> {

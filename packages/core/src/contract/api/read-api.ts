@@ -145,8 +145,8 @@ export interface ReadOptions extends ConsistencyOptions {
   /** Waits for new events after the stored ones. It cannot be combined with `reverse`. Default: false. */
   follow?: boolean | undefined
   /**
-   * With `follow`: continues with the remaining events if a trim or retention overtakes the read. Default: false, so a
-   * read without `match` or a period rejects with GOETHE_EVENT_NOT_FOUND at a gap in the sequences of a topic.
+   * Continues with the remaining events if a trim or retention overtakes the read. Default: false, so a forward read
+   * without `match` or a period rejects with GOETHE_EVENT_NOT_FOUND. Without `follow`, `toArray` reads again instead.
    */
   skipTrimmed?: boolean | undefined
   /**

@@ -157,7 +157,10 @@ export class WorkerChecks {
 
   /** Warns only if no event has ever had the tag. */
   async #searchTag(log: CheckedLog, { name: tag, harms }: UnseenTag): Promise<void> {
-    const events = log.read(topicsOfCursor(this.#topics), { limit: searchedEventsMax })
+    const events = log.read(topicsOfCursor(this.#topics), {
+      limit: searchedEventsMax,
+      skipTrimmed: true,
+    })
     const untrimmed = new Set<string>()
     let [count, bytes] = [0, 0]
     for await (const event of events) {

@@ -12,7 +12,7 @@ import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics, TimeInput } from '../api/read-api.js'
 import { checkReadable } from '../arguments/awaited-log.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
-import { needsAllKey } from '../api/wrapper-keys.js'
+import { checksItselfKey, needsAllKey } from '../api/wrapper-keys.js'
 import { exactTime } from '../arguments/exact-position.js'
 import { pointOfText } from '../arguments/history-point.js'
 import { unitMistake } from '../arguments/id-unit.js'
@@ -36,6 +36,8 @@ import type { Definition } from './trial-fold.js'
 import { keyOfQuery } from './turn-keys.js'
 import { type Version, changeBetween, hasRedactions, hasTrims, versionOf } from './version.js'
 import { literally } from '../read/star-topics.js'
+
+const unchecked = { [checksItselfKey]: true }
 
 export class Basis<State> {
   readonly options: OwnOptions<State>
@@ -86,7 +88,7 @@ export class Basis<State> {
     const { match, signal, in: topics = topic } = options
     const toRead = (given: ReadTopics): ReadTopics =>
       createsTopic && given === topic ? literally(topic) : given
-    this.#firstReader = log.read(toRead(topics), { match, signal })
+    this.#firstReader = log.read(toRead(topics), { match, signal, ...unchecked })
     this.options = ownOptions(options)
     this.topics = this.options.in ?? topic
     this.#topicsToRead = toRead(this.topics)
@@ -421,11 +423,14 @@ export class Basis<State> {
     const { match, signal } = this.options
     let [count, headId] = [0, 0n]
     if (limit === 0) return headId
-    await eachEvent(this.#log.read(this.#topicsToRead, { match, limit, consistency, signal }), {
-      add({ id }) {
-        if (++count === limit) headId = id
+    await eachEvent(
+      this.#log.read(this.#topicsToRead, { match, limit, consistency, signal, ...unchecked }),
+      {
+        add({ id }) {
+          if (++count === limit) headId = id
+        },
       },
-    })
+    )
     return headId
   }
 
@@ -476,7 +481,7 @@ export class Basis<State> {
 
   #read(consistency: Consistency, from: bigint | undefined): EventReader {
     const { match, signal } = this.options
-    return this.#log.read(this.#topicsToRead, { match, from, consistency, signal })
+    return this.#log.read(this.#topicsToRead, { match, from, consistency, signal, ...unchecked })
   }
 
   /** A place also depends on `until`, and on the own topic if that is among those of the query. */

@@ -7,6 +7,7 @@ import { Random } from '../../../tests-support/random.js'
 import type { DecisionLog } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { EventOf, ReadOptions } from '../api/read-api.js'
+import { checksItselfKey } from '../api/wrapper-keys.js'
 import { ArgumentError, GoetheError, type GoetheErrorCode } from '../errors.js'
 import { EventLog } from '../../level/event-log.js'
 import { manualClock } from '../../testing.js'
@@ -125,7 +126,7 @@ test('without a conflict, it reads once and appends once', async () => {
   await log.append('courses', booked)
   const [read, append] = [vi.spyOn(log, 'read'), vi.spyOn(log, 'append')]
   await decide(log, 'courses', seats, () => booked)
-  expect(read.mock.calls).toEqual([['courses', { match }]])
+  expect(read.mock.calls).toEqual([['courses', { match, [checksItselfKey]: true }]])
   expect(append).toHaveBeenCalledOnce()
 })
 

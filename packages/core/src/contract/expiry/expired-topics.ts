@@ -38,7 +38,7 @@ async function hasExpiredEvents(log: BasicLogApi, topic: string): Promise<boolea
   if (retention?.ageMs === undefined && first.time.getTime() === earliestTime?.getTime())
     return false
   const to = earliestTime && new Date(earliestTime.getTime() + 1)
-  for await (const { redacted } of log.read(literally(topic), { to }))
+  for await (const { redacted } of log.read(literally(topic), { to, skipTrimmed: true }))
     if (redacted?.expired) return true
   return false
 }

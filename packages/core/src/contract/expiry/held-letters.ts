@@ -16,7 +16,10 @@ export async function firstHeldLetter(
   const notes = (await log.cursors({ topic })).find(({ consumer }) => consumer === replayConsumer)
   const from = notes?.id ? { after: notes.id } : 'start'
   const holdersByTopic = new Map<string, CursorDescription[]>()
-  for await (const { id, metadata, redacted } of log.read(literally(topic), { from })) {
+  for await (const { id, metadata, redacted } of log.read(literally(topic), {
+    from,
+    skipTrimmed: true,
+  })) {
     if (id >= before) break
     const origin = metadata?.deadLetter
     if (redacted || typeof origin?.topic !== 'string') continue

@@ -21,7 +21,7 @@ export async function* topicsOfOldEvents(
     const topics = new Set<string>()
     let [count, bytes] = [0, 0]
     const options = { from: { after }, to, limit: pageEventsMax, deadLetters: true, signal }
-    for await (const event of log.read({ prefix }, options)) {
+    for await (const event of log.read({ prefix }, { ...options, skipTrimmed: true })) {
       topics.add(event.topic)
       after = event.id
       count++

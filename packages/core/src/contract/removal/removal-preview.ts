@@ -34,7 +34,7 @@ export async function previewOf(
   topic: string,
   { throughId, dueId, heldBy, before, isInOrder, lastLetterId }: RemovalPlan,
 ): Promise<RemovalPreview> {
-  const read: Read = (options) => log.read(literally(topic), options)
+  const read: Read = (options) => log.read(literally(topic), { ...options, skipTrimmed: true })
   const description = await log.describe(topic)
   const { count, last } = await startOf(log, description, throughId)
   const due = dueId > throughId ? await startOf(log, description, dueId) : { count }

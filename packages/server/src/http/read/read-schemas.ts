@@ -43,6 +43,11 @@ export const readProperties = {
     description:
       "Makes a period in time order include the stored events that exceed the age of their topic's retention",
   },
+  refuseGaps: {
+    type: 'boolean',
+    description:
+      'Ends a forward read without a query or a period with GOETHE_EVENT_NOT_FOUND if a trim overtakes it',
+  },
   limit: { type: 'integer', minimum: 0, description: 'Largest number of events' },
   reverse: { type: 'boolean', description: 'Newest events first' },
   follow: {

@@ -1,0 +1,67 @@
+/**
+ * Stops a read that a trim has overtaken. Its first position selects the nearest event, so only later trims count.
+ *
+ * - With each further fetch, the engine asks whether such a trim has removed an event that the read has not reached. That
+ *   covers the topics of which the read has had no event, and those that have none left. A read of a prefix without
+ *   `follow` does not ask, because it could never end beside a queue that is trimmed steadily.
+ * - The reader compares the sequences of each topic, which have no gaps. That also covers the time between two requests
+ *   of a client, and a server or a schema of release 0.14.
+ *
+ * The deletion of a topic stops no read, unless the read meets the trim with which it begins.
+ */
+import type { LogEvent } from '../api/log-event.js'
+import { GoetheError, isGoetheError } from '../errors.js'
+import { followedTopicsMax } from '../tuning.js'
+
+export class SequenceGaps {
+  /** The last sequence of each topic. Before its first event, the read selects the nearest one. */
+  readonly #sequences = new Map<string, number>()
+
+  /** Gets the events of one iteration in their order. Throws GOETHE_EVENT_NOT_FOUND if they leave some out. */
+  check<Event extends LogEvent>(events: Event[]): Event[] {
+    for (let at = 0; at < events.length;) {
+      const { topic } = events[at]!
+      let last = this.#sequences.get(topic) ?? Infinity
+      for (; at < events.length && events[at]!.topic === topic; at++) {
+        const { sequence } = events[at]!
+        // A lower sequence belongs to a new topic with the same name.
+        if (sequence > last + 1)
+          throw missedByRead(topic, { firstSequence: last + 1, lastSequence: sequence - 1 })
+        last = sequence
+      }
+      if (this.#sequences.set(topic, last).size > followedTopicsMax) this.#forgetHalf()
+    }
+    return events
+  }
+
+  /** Call it for checked events that the program has not got, and that the iteration reads again. */
+  rewind(unread: readonly LogEvent[]): void {
+    for (const { topic, sequence } of unread.toReversed()) this.#sequences.set(topic, sequence - 1)
+  }
+
+  #forgetHalf(): void {
+    for (const topic of this.#sequences.keys()) {
+      if (this.#sequences.size <= followedTopicsMax / 2) return
+      this.#sequences.delete(topic)
+    }
+  }
+}
+
+const missedText = 'This read has missed events'
+
+export function missedByRead(
+  topic: string,
+  gap?: { firstSequence: number; lastSequence: number },
+): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `${missedText} of topic '${topic}', because they were removed before it got them. To keep such events, use a ` +
+      "cursor with 'hold: true'. To skip them, pass 'skipTrimmed: true'",
+    { details: { topic, ...gap } },
+  )
+}
+
+/** True for `missedByRead`, also from a server. Without `follow`, `toArray` then reads again. */
+export function isMissedByRead(error: unknown): boolean {
+  return isGoetheError(error, 'GOETHE_EVENT_NOT_FOUND') && error.message.includes(missedText)
+}
