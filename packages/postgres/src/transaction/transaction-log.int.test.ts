@@ -37,6 +37,27 @@ describe.skipIf(!hasPostgres)('within a transaction', () => {
   }
 
   describe('calls', () => {
+    test("refuse a '*' in a condition, unless it is part of a name", async () => {
+      const log = await database.open()
+      await log.append('order-1', 'paid')
+      await log.schedule('order*', 'x', { key: 'first', ...later })
+      const client = await begin()
+      const events = log.within(client)
+      const unless = { in: 'order-*' }
+      for (const call of [
+        () => events.append('mails', 'x', { unless }),
+        () => events.appendAll([{ topic: 'mails', payloads: 'x', unless }]),
+        () => events.schedule('mails', 'x', { key: 'reminder', unless, ...later }),
+      ])
+        expect((await failureOf(call())).code).toBe('GOETHE_TOPIC_NOT_FOUND')
+      await Promise.all([
+        events.append('mails', 'one', { unless: { in: 'order*' } }),
+        events.append('mails', 'two'),
+      ])
+      await client.query('commit')
+      expect(await textsOf(log, 'mails')).toEqual(['one', 'two'])
+    })
+
     test('take effect in their order at COMMIT', async () => {
       const log = await database.open()
       await log.schedule('jobs', 'old', { key: 'old', ...later })

@@ -6,14 +6,20 @@
  * The log or client that the program calls makes the check. A list of one topic does not survive the wire, so a server
  * passes the topics of reads, cursors and holds through `literally`. So does all code that knows that it has a name.
  */
-import type { BasicLogApi } from '../api/api.js'
-import type { EventReader, ReadTopics } from '../api/read-api.js'
+import type { ConsistencyOptions, EventReader, ReadTopics } from '../api/read-api.js'
 import { isOverSeveral } from '../arguments/cursor-topics.js'
 import { isLetterTopic, sourceOf } from '../arguments/letter-names.js'
 import { isTopicList } from '../arguments/position.js'
 import { GoetheError, isGoetheError } from '../errors.js'
 
-export type StarLog = Pick<BasicLogApi, 'describe' | 'scheduled' | 'topics'>
+export interface StarLog {
+  describe(topic: string, options: ConsistencyOptions): Promise<unknown>
+  scheduled(
+    topic: string,
+    options: ConsistencyOptions & { limit: number },
+  ): Promise<readonly unknown[]>
+  topics(options: { prefix: string; limit: number }): Promise<string[]>
+}
 
 /** What else a call can take: a prefix or a list, only a prefix, or only a name. */
 type Accepted = 'lists' | 'prefixes' | 'names'

@@ -1,0 +1,21 @@
+/** Looks up the names with a '*' within a transaction, because the log's pool may have no free connection. */
+import { type StarLog, topicNotFoundError, waitingPageBytesMax } from '@goethe/core/engine'
+
+/** `ask` calls an operation of the log in the transaction. */
+export function starLogOf(
+  ask: <Answer>(operation: 'list_topics' | 'list_waiting', request: object) => Promise<Answer>,
+): StarLog {
+  const topics: StarLog['topics'] = (request) => ask('list_topics', request)
+  return {
+    topics,
+    async describe(topic) {
+      // A topic sorts before the longer names that start with its name.
+      const [first] = await topics({ prefix: topic, limit: 1 })
+      if (first !== topic) throw topicNotFoundError(topic)
+    },
+    async scheduled(topic, { limit }) {
+      const request = { topic, limit, bytesMax: waitingPageBytesMax, afterMs: -1, afterNumber: 0 }
+      return (await ask<{ events: unknown[] }>('list_waiting', request)).events
+    },
+  }
+}
