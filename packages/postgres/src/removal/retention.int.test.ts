@@ -36,8 +36,10 @@ describe.skipIf(!hasPostgres)('retention', () => {
     expect(await countOf(idle)).toBe(2)
   })
 
-  test('closing does not wait long for the lock of the log', async () => {
+  test('closing does not wait long for the lock of the log, and reports that', async () => {
     const log = await database.open()
+    const codes: string[] = []
+    log.on('error', ({ code }) => codes.push(code))
     await log.setRetention('a', { count: 2 })
     await log.append('a', events(5))
     const { schema } = log
@@ -47,6 +49,7 @@ describe.skipIf(!hasPostgres)('retention', () => {
       const begunMs = performance.now()
       await log.close()
       expect(performance.now() - begunMs).toBeLessThan(10_000)
+      expect(codes).not.toEqual([])
     } finally {
       await client.query('rollback')
       client.release()
