@@ -59,7 +59,10 @@ export function preventedEventTests({ group, test }: Suite): void {
         await log.deleteTopic('orders', { lastId, ifUnused: true })
       },
     } satisfies Record<string, (log: EventLogApi) => Promise<unknown>>)) {
-      test(`${removal} drops one-time and recurring events`, async ({ log }) => {
+      const keepsRecurring = removal === 'a deletion'
+      test(`${removal} drops one-time ${keepsRecurring ? 'but no' : 'and'} recurring events`, async ({
+        log,
+      }) => {
         for (const order of [1, 2]) {
           const unless = { in: 'orders', match: isPaid(order) }
           await log.schedule('mails', 'x', { key: `once-${order}`, delayMs, unless })
@@ -67,7 +70,8 @@ export function preventedEventTests({ group, test }: Suite): void {
         }
         await log.append('orders', paid(1))
         await remove(log)
-        assertEqual((await keysOf(log)).sort(), ['again-2', 'once-2'])
+        const kept = [...(keepsRecurring ? ['again-1'] : []), 'again-2', 'once-2']
+        assertEqual((await keysOf(log)).sort(), kept)
         await assertSound(log)
       })
 

@@ -112,7 +112,7 @@ begin
   from goethe.topics
   where topic = of_topic;
   end_id := case when erasure.is_whole then erasure.through_id else step.end_id end;
-  perform goethe.drop_prevented(t, end_id, prevented);
+  perform goethe.drop_prevented(t, end_id, coalesce(prevented, '{}') || '{"keepsRecurring":true}');
   perform goethe.remove_events(t, end_id, now);
   if erasure.is_whole then
     perform goethe.drop_topic(of_topic, now);

@@ -1,6 +1,7 @@
 -- The `unless` of a scheduled event would not find an event that a trim has removed. So each step
 -- of a trim or a deletion drops the scheduled events that its events prevent. The log would skip
--- each of their occurrences anyway.
+-- each of their occurrences anyway. A plain deletion keeps the recurring events; see
+-- prevented-events.ts in core.
 
 -- Whether any scheduled event has a condition.
 create function goethe.has_conditions() returns boolean language plpgsql stable as $$
@@ -84,8 +85,9 @@ begin
   return goethe.search_prevented(t, (goethe.requested_step(t, request)).end_id);
 end $$;
 
--- Drops the events that `search_prevented` has found. The caller holds the log's lock, and then
--- removes the topic's events up to `end_id`.
+-- Drops the events that `search_prevented` has found, except the recurring ones with
+-- { keepsRecurring }. The caller holds the log's lock, and then removes the topic's events up to
+-- `end_id`.
 create function goethe.drop_prevented(t goethe.topics, end_id bigint, prepared jsonb) returns void
 language plpgsql as $$
 declare
@@ -109,6 +111,7 @@ begin
           select x.ctid
           from goethe.waiting x
           where x.topic = listed.topic and x.key = listed.key and x.number = listed.number
+            and (x.recurrence is null or prepared->'keepsRecurring' is null)
           for update skip locked) unlocked))
     returning goethe.hash_of_waiting(w) as hash)
   select sum(hash)

@@ -55,8 +55,9 @@ async function tryToDelete(
   const replay = copies && (await firstReplayHold(context, topic))
   if (replay !== undefined) throw hasOpenReplays(topic, replay.consumer)
   if (ifUnused) await assertUnused(context, topic)
+  const isPlain = expected === undefined && !ifUnused
   // An export has the scheduled events that its source has kept.
-  if (copies) await dropPrevented(context, topic, lastId, 'edit')
+  if (copies) await dropPrevented(context, topic, lastId, 'edit', isPlain)
 
   const keptId = expected === undefined ? undefined : lastId
   const order = { topic, throughId: lastId, effect: 'edit', mayGoOn } as const

@@ -1,6 +1,9 @@
 /**
  * The `unless` of a scheduled event would not find an event that a trim or a deletion has removed. So the log first drops
  * the scheduled events whose condition finds one of those. It would skip each of their occurrences anyway.
+ *
+ * A program may delete a topic in order to resume a recurring event, so a plain deletion keeps those. The deletions of
+ * `expireTopics` have conditions.
  */
 import type { CheckedConflict } from '../../../contract/append/append-part.js'
 import { checkReadTopics, selects, topicsArgument } from '../../../contract/arguments/position.js'
@@ -27,6 +30,7 @@ export async function dropPrevented(
   topic: string,
   throughId: bigint,
   effect: Effect | undefined,
+  keepsRecurring = false,
 ): Promise<void> {
   const { store, format, conditions } = context
   if (!format.has('schedules')) return
@@ -39,7 +43,8 @@ export async function dropPrevented(
       const prevented: StoreEntry[] = []
       for (const entry of entries) {
         const record = decoded(() => decodeWaiting(entry[1]))
-        const condition = record instanceof Error ? undefined : conditionOf(asking, record)
+        if (record instanceof Error || (keepsRecurring && record.recurrence)) continue
+        const condition = conditionOf(asking, record)
         if (condition === undefined || condition.after >= throughId) continue
         if (!selects(topicsArgument(condition.selector), topic)) continue
         const inTopic: CheckedConflict = { ...condition, selector: checkReadTopics(topic) }
