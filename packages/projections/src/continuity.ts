@@ -54,11 +54,17 @@ export class Continuity {
     )
   }
 
-  /** Rejects if a projection with an empty store would lack events. */
+  /** Rejects if a projection with an empty store would lack events. `onError` hears of a loss that is only possible. */
   async checkFirstBuild(): Promise<void> {
     const { history, name, match, skipTrimmed } = this.#context
-    const topic = skipTrimmed ? undefined : await history.trimmedSource(match)
-    if (topic === undefined) return
+    if (skipTrimmed) return
+    const topic = await history.trimmedSource(match)
+    if (topic === undefined) {
+      // A new kind of event beside a trimmed queue looks the same, so this must not stop the projection.
+      const possible = match && (await history.possibleSource(match))
+      if (possible !== undefined) this.#warn({ topic: possible, isCertain: false })
+      return
+    }
     throw new GoetheError(
       'GOETHE_EVENT_NOT_FOUND',
       `Projection '${name}' has an empty store, and would lack the events that retention or a trim has removed from ` +
@@ -86,7 +92,7 @@ export class Continuity {
 
   /** Call this between reading events and applying them, and without events at the end of a read. */
   async check(progress: Progress, events: readonly LogEvent[]): Promise<void> {
-    const { name, onError, storedProgress } = this.#context
+    const { name, storedProgress } = this.#context
     const next = events.filter(({ id }) => id > progress.lastId)
     if (next.length === 0 && events.length > 0) return
     const gap = await this.#gapBefore(progress, next)
@@ -97,8 +103,13 @@ export class Continuity {
     if (stored !== undefined && stored.lastId > progress.lastId) return this.check(stored, events)
     if (gap.isCertain) throw gapError(name, gap)
     if (this.#warnedId === progress.lastId) return
-    onError(gapError(name, gap), { attempts: 0, delayMs: 0, event: undefined })
+    this.#warn(gap)
     this.#warnedId = progress.lastId
+  }
+
+  #warn(gap: Gap): void {
+    const { name, onError } = this.#context
+    onError(gapError(name, gap), { attempts: 0, delayMs: 0, event: undefined })
   }
 
   async #gapBefore(progress: Progress, next: readonly LogEvent[]): Promise<Gap | undefined> {

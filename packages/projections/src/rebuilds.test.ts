@@ -112,6 +112,21 @@ test.each<[ReadTopics]>([[{ prefix: 'ord' }], ['*']])(
   },
 )
 
+test('a first build with a query that finds nothing reports a trimmed topic', async () => {
+  const onError = vi.fn<(error: unknown) => void>()
+  const options = { match: { types: ['Sold'] }, onError }
+  await log.append('order-mails', { type: 'Mail' })
+  await log.trim('order-mails', { before: 'end' })
+  await build('*', 1, options)
+  expect(onError).not.toHaveBeenCalled()
+  tally = levelTally(new MemoryLevel())
+  await log.trim('orders', { before: 'end' })
+  await build('*', 1, options)
+  expect(onError.mock.calls.map(([error]) => error)).toMatchObject([
+    { code: 'GOETHE_EVENT_NOT_FOUND', message: expect.stringContaining('may have missed') },
+  ])
+})
+
 test('a first build under a prefix describes each topic once', async () => {
   await log.append('order-mails', 'c')
   const describe = vi.spyOn(log, 'describe')
