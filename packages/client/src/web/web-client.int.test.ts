@@ -51,6 +51,19 @@ async function streams(): Promise<number> {
 
 const textsOf = async (topic: string) => (await log.read(topic).toArray()).map((e) => e.text())
 
+test('a poll of a cursor is a takeover and a page, with or without events', async () => {
+  const send = vi.fn<typeof fetch>(fetch)
+  const cursor = client({ fetch: send }).cursor({ prefix: 'ord' }, 'mailer')
+  await log.append('orders', ['a', 'b', 'c'])
+  await cursor.commit((await cursor.read({ limit: 1 }).toArray())[0]!)
+  for (const count of [2, 0]) {
+    send.mockClear()
+    const events = await cursor.read().toArray()
+    expect([events.length, send.mock.calls.length]).toEqual([count, 2])
+    if (count > 0) await cursor.commit(events.at(-1)!)
+  }
+})
+
 describe('appends', () => {
   test('of one turn go in one request, and each caller gets its own receipt', async () => {
     const send = vi.fn<typeof fetch>(fetch)

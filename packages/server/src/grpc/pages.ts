@@ -15,6 +15,7 @@ import type { StreamCall } from './grpc-stream.js'
 import { asBlocks } from './read-blocks.js'
 import { bytesIn, eventsIn, highestIdIn, readOptions } from './read-service.js'
 import { sentRanges } from './sent-ranges.js'
+import { hasMissedNothing } from '../store/cursor-check.js'
 import { continuityOf } from '../store/read-continuity.js'
 
 /** A page ends with the first block that makes it this large. */
@@ -44,11 +45,8 @@ export async function cursorPage(
   }
   if (pageLimit) read.limit = pageLimit
   const page = await pageOf(call, { number: 0n, read, load: false })
-  const cursor = skipTrimmed
-    ? undefined
-    : call.log.cursor(topic, consumer, { match: queryFromMessage(match) })
-  // After a failure, the client asks itself.
-  const pageIsChecked = (await cursor?.missedTo().catch(() => undefined)) === 0n
+  const pageIsChecked =
+    !skipTrimmed && (await hasMissedNothing(call.log, topic, consumer, queryFromMessage(match)))
   return { page: eventLogMethods.readPages.response.encode([page]), pageIsChecked }
 }
 

@@ -15,6 +15,7 @@ interface Page {
   events: EventJson[]
   next?: string
   point?: string
+  isChecked?: boolean
 }
 
 export class EventPages implements EventSource {
@@ -22,6 +23,8 @@ export class EventPages implements EventSource {
   point: string | undefined
   /** Set if the event that a page has announced behind this id was gone, with all later ones. */
   cutAfter: bigint | undefined
+  /** True if the server has found after the last page that the request's cursor has missed nothing. */
+  isChecked = false
   readonly #requests: Requests
   readonly #request: ReadRequest
   #query: Query
@@ -34,7 +37,7 @@ export class EventPages implements EventSource {
   constructor(requests: Requests, request: ReadRequest) {
     this.#requests = requests
     this.#request = request
-    this.#query = readQuery(request)
+    this.#query = { ...readQuery(request), checkCursor: request.checkCursor }
     this.#left = request.limit
   }
 
@@ -48,9 +51,10 @@ export class EventPages implements EventSource {
     this.#pageEvents *= 10
     const query = { ...this.#query, limit }
     const request = { path: '/events', query }
-    const { events, next, point } = await this.#requests.call<Page>(request, signal)
+    const { events, next, point, isChecked } = await this.#requests.call<Page>(request, signal)
     this.#query = { ...query, from: next, point }
     this.point = point ?? this.point
+    this.isChecked = isChecked === true
     this.#left -= events.length
     this.#isOver = next === undefined
     const page = events.map(eventOfJson)

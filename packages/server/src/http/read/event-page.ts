@@ -11,6 +11,7 @@ import {
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../../server-context.js'
 import type { Continuity } from '../../store/read-continuity.js'
+import { hasMissedNothing } from '../../store/cursor-check.js'
 import { noteFailedStream } from '../call/answer-errors.js'
 import { logOf } from '../call/call.js'
 import { chunkLength, oneAhead } from './event-feed.js'
@@ -28,6 +29,8 @@ interface Page {
   readonly nextSuffix: string
   readonly continuity: Continuity | undefined
   readonly format: PageFormat
+  /** The name of a cursor over these topics, whose losses the server looks up after the read. */
+  readonly checkCursor: string | undefined
 }
 
 export async function sendPage(
@@ -64,7 +67,7 @@ export async function sendPage(
 async function* pageText(
   context: ServerContext,
   request: FastifyRequest,
-  { topics, options, nextSuffix, continuity, format }: Page,
+  { topics, options, nextSuffix, continuity, format, checkCursor }: Page,
 ): AsyncGenerator<string, string> {
   const limit = Math.min(options.limit ?? pageEvents, pageEventsMax)
   // One event more than the page has shows whether there is a next page.
@@ -97,7 +100,11 @@ async function* pageText(
   }
   context.metrics.read('http', count, bytes)
   const point = last && continuity && (await continuity.pointOf(highestId))
-  return text + format.end(hasMore ? last && nextOf(last, options) + nextSuffix : undefined, point)
+  const next = hasMore ? last && nextOf(last, options) + nextSuffix : undefined
+  const isChecked =
+    checkCursor !== undefined &&
+    (await hasMissedNothing(logOf(request), topics, checkCursor, options.match))
+  return text + format.end(next, point, isChecked || undefined)
 }
 
 /** Returns the position at which the next page begins. */

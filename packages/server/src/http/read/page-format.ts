@@ -9,7 +9,7 @@ export interface PageFormat {
   readonly start: string
   event(event: LogEvent): string
   /** `next` is the position at which the next page begins; undefined on the last page. */
-  end(next: string | undefined, point?: string): string
+  end(next: string | undefined, point?: string, isChecked?: true): string
 }
 
 export function jsonPage(payload: PayloadFormat, { warnings }: Warnings = {}): PageFormat {
@@ -17,10 +17,10 @@ export function jsonPage(payload: PayloadFormat, { warnings }: Warnings = {}): P
     mediaType: 'application/json',
     start: '{"events":[',
     event: (event) => eventJson(event, payload),
-    end: (next, point) =>
-      (next ?? point ?? warnings) === undefined
+    end: (next, point, isChecked) =>
+      (next ?? point ?? isChecked ?? warnings) === undefined
         ? ']}'
-        : `],${JSON.stringify({ next, point, warnings }).slice(1)}`,
+        : `],${JSON.stringify({ next, point, isChecked, warnings }).slice(1)}`,
   }
 }
 

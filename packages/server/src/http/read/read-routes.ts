@@ -35,6 +35,7 @@ import { closingId, isFinished } from './finished-streams.js'
 
 interface ReadQuery extends ReadParameters {
   point?: string
+  checkCursor?: string
   payload: PayloadFormat
   topic?: string[]
   prefix?: string
@@ -141,6 +142,7 @@ async function read(
       nextSuffix,
       continuity,
       format: page,
+      checkCursor: query.checkCursor,
     })
   }
   const isRepeated = Boolean(stream?.lastEventId)

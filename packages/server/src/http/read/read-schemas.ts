@@ -61,6 +61,10 @@ export const readProperties = {
       'The last `point` of the read that this one continues; a single server with a bucket sends it. The answer is ' +
       'GOETHE_DIVERGED if the read would skip events, because the point belongs to another history',
   },
+  checkCursor: {
+    type: 'string',
+    description: 'The name of a cursor over these topics, for the field `isChecked` of a page',
+  },
   payload: payloadProperty,
   ...consistencyProperties,
   ...byTimeProperty,
@@ -103,6 +107,10 @@ const eventsPage = object(
       type: 'string',
       description:
         "The 'point' for the next page or for a cursor's commit, if the server has a bucket",
+    },
+    isChecked: {
+      type: 'boolean',
+      description: "Missing unless no trim has taken an event from the cursor in 'checkCursor'",
     },
   },
   ['events'],
