@@ -1,7 +1,8 @@
-import { EventLog } from '@goethe/core'
+import { EventLog, type ReadTopics } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { removals } from '../../../core/tests-support/removals.js'
 import { type LiveOptions, type LiveRequest, liveResponse } from './index.js'
 
 let log: EventLog
@@ -251,6 +252,38 @@ describe.each([
     await remove('orders')
     await log.append('orders', 'new')
     const response = await liveResponse(log, 'orders', requestOf(`?from=after:${firstId}`))
+    expect(await response.text()).toContain('event: reload')
+  })
+})
+
+describe.each(Object.entries(removals))('after %s in a topic that is new to it', (_, remove) => {
+  const selections: [ReadTopics][] = [[['orders', 'sales']], ['*']]
+
+  async function sellAndRemove(): Promise<void> {
+    for (let sale = 0; sale < 4; sale++) await log.append('sales', 'sold')
+    await remove(log)
+    // An erasure makes the log drop the events that it keeps in memory for followers.
+    await log.deleteTopic('orders')
+    await log.append('orders', 'last')
+  }
+
+  it.each(selections)('an open page of %j gets all events or reloads', async (topics) => {
+    const { body } = await liveResponse(log, topics, requestOf(), { from: 'start' })
+    const chunks = body!.getReader()
+    let text = ''
+    const readUntil = async (end: RegExp): Promise<void> => {
+      while (!end.test(text)) text += new TextDecoder().decode((await chunks.read()).value)
+    }
+    await readUntil(/"three"/)
+    await sellAndRemove()
+    await readUntil(/"last"|event: reload/)
+    await chunks.cancel()
+    expect(text.includes('event: reload') || text.split('"sold"').length === 5).toBe(true)
+  })
+
+  it.each(selections)('a page of %j that reconnects reloads', async (topics) => {
+    await sellAndRemove()
+    const response = await liveResponse(log, topics, requestOf(`?from=after:${firstId + 2n}`))
     expect(await response.text()).toContain('event: reload')
   })
 })
