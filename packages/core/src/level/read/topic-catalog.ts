@@ -2,13 +2,8 @@ import type { TopicDescription } from '../../contract/api/topic-api.js'
 import { dateOf } from '../../contract/clock.js'
 import { damagedRangeOf, topicNotFoundError } from '../../contract/errors.js'
 import { type KeyRange, compareBytes } from '../store/keyspace.js'
-import {
-  type TopicRecord,
-  decodeTopicRecord,
-  latestTrimmedMs,
-} from '../../contract/format/topic-record.js'
+import { latestTrimmedMs } from '../../contract/format/topic-record.js'
 import type { Store } from '../store/store.js'
-import { reading } from '../store/stored-entry.js'
 import { TopicScan, onceOf } from './topic-scan.js'
 import type { FirstEvent, TopicState, TopicStates } from '../state/topic-state.js'
 
@@ -36,23 +31,6 @@ export function topicRange(store: Store, prefix: string, after: string | undefin
   return afterKey === undefined || compareBytes(afterKey, range.gte!) < 0
     ? range
     : { gt: afterKey, lt: range.lt! }
-}
-
-/** Returns the records of those topics that exist, by their names. */
-export async function topicRecords(
-  store: Store,
-  names: readonly string[],
-): Promise<Map<string, TopicRecord>> {
-  const keys = names.map((name) => store.keyspaces.topics.key(name))
-  const values = await store.getMany(keys)
-  const records = new Map<string, TopicRecord>()
-  for (const [at, name] of names.entries()) {
-    const value = values[at]
-    if (value === undefined) continue
-    const record = reading('topics', keys[at]!, name, () => decodeTopicRecord(value))
-    records.set(name, record)
-  }
-  return records
 }
 
 /** Returns the state of a topic. Rejects with GOETHE_TOPIC_NOT_FOUND if it does not exist. */

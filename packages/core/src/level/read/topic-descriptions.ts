@@ -8,7 +8,8 @@ import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import type { Positions } from './positions.js'
 import { readTimeIndexEntry } from './time-index.js'
-import { describeTopic, existingTopic, topicRecords } from './topic-catalog.js'
+import { describeTopic, existingTopic } from './topic-catalog.js'
+import { topicRecords } from '../store/topic-records.js'
 
 /** Fewer topics are not worth a scan. */
 const topicsMin = 8

@@ -4,7 +4,7 @@ import type { RetentionTime } from '../../contract/removal/retention-time.js'
 import { mergedTopicsMax } from '../../contract/tuning.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
-import { topicRecords } from './topic-catalog.js'
+import { topicRecords } from '../store/topic-records.js'
 
 export interface FloorParts {
   readonly store: Store
