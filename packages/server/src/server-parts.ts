@@ -9,6 +9,7 @@ import { Admission } from './limits/admission.js'
 import { authorized } from './auth/authorized-log.js'
 import { ServedAuth } from './auth/served-auth.js'
 import { limitFailedAttempts } from './auth/failed-attempts.js'
+import { guardManagedCursors } from './auth/managed-cursors-guard.js'
 import { guardOwnTopics } from './auth/own-topics-guard.js'
 import { RunningCalls } from './auth/running-calls.js'
 import { Tickets } from './auth/tickets.js'
@@ -81,7 +82,7 @@ export async function startParts(
     forwarding: withLiteralTopics(guard(store.forwardingLog ?? store.log)),
   })
   const whole = logsWith(boundLog)
-  const guarded = logsWith((log) => guardOwnTopics(wrap(log)))
+  const guarded = logsWith((log) => guardOwnTopics(guardManagedCursors(wrap(log))))
   const stopping = new AbortController()
   try {
     // Every open stream listens to this signal, so Node.js must not warn of many listeners.

@@ -26,10 +26,18 @@ export const inDirectory: OpenLog = async (clock) => {
   return log
 }
 
+const storedLogs = new WeakMap<BasicLogApi, BasicLogApi>()
+
+/** The log itself, for a change that its server would refuse. */
+export function withoutServer(log: BasicLogApi): BasicLogApi {
+  return storedLogs.get(log) ?? log
+}
+
 export const behindServer: OpenLog = async (clock) => {
   const stored = await memoryLog({ clock })
   const server = await TestServer.start(stored)
   const log = connect(server.address)
+  storedLogs.set(log, stored)
   onTestFinished(async () => {
     await log.close()
     await server.stop(0)

@@ -186,6 +186,8 @@ begin
     select other.number
     from goethe.namesakes(request->>'topics', request->>'consumer') other
     where not goethe.has_inherited(c, other)
+      and not goethe.is_managed(other.topics, other.consumer)
+      and not goethe.is_managed(request->>'topics', other.consumer)
       and (inherits
         or case
           when c.updated_at > 0 then goethe.has_inherited(other, c)

@@ -216,6 +216,7 @@ declare
   step record;
   narrowed_after text;
 begin
+  perform goethe.refuse_keeper(request);
   -- Only an heir changes other cursors, so only it takes their lock alone.
   if sources = '{}' then
     perform goethe.share_cursors();

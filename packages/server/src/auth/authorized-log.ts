@@ -55,6 +55,7 @@ import {
   type VerifyStep,
   type WaitingEvent,
   GoetheError,
+  isGoetheError,
 } from '@goethe/core'
 import {
   type CheckedTopics,
@@ -64,13 +65,14 @@ import {
   checkRunScheduled,
   checkScheduleChanges,
   checkSelector,
+  hiddenHolder,
   isOfRemainingRuns,
   nameBytes,
   optionsToSchedule,
   ownLetters,
   selectedTopicPage,
 } from '@goethe/core/internal'
-import { reportRemainingRuns } from '@goethe/core/engine'
+import { isHeldTopic, reportRemainingRuns } from '@goethe/core/engine'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
   BlockReader,
@@ -281,13 +283,30 @@ class AuthorizedLog implements ServedLog {
   async previewRemoval(topic: string, removal: Removal): Promise<RemovalPreview> {
     this.#check('read', topic)
     this.#checkWork({ type: 'topic', topic })
-    return this.#log.previewRemoval(topic, removal)
+    return this.#withVisibleHolder(topic, await this.#log.previewRemoval(topic, removal))
   }
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     this.#check('admin', topic)
     this.#checkPosition(topic, options?.before)
-    return this.#log.trim(topic, options)
+    return this.#withVisibleHolder(topic, await this.#log.trim(topic, options))
+  }
+
+  async #withVisibleHolder<Result extends Pick<TrimResult, 'heldBy'>>(
+    topic: string,
+    result: Result,
+  ): Promise<Result> {
+    const isHidden = result.heldBy !== undefined && (await this.#hides(topic, result.heldBy))
+    return isHidden ? { ...result, heldBy: hiddenHolder } : result
+  }
+
+  /** Whether the topic's cursors with this name all read further topics, whose cursors the caller may not list. */
+  async #hides(topic: string, consumer: string): Promise<boolean> {
+    if (seesCursors.some((right) => allowsAll(this.#grants, right, ''))) return false
+    const named = await this.#log.cursors({ topic, consumer })
+    const isSeen = (cursor: CursorDescription): boolean =>
+      seesWork(this.#grants, checkCursorTopics(cursor.topic).selector)
+    return named.length > 0 && !named.some(isSeen)
   }
 
   /**
@@ -382,7 +401,13 @@ class AuthorizedLog implements ServedLog {
 
   async deleteTopic(topic: string, options?: DeleteTopicOptions): Promise<void> {
     this.#check('admin', topic)
-    return this.#log.deleteTopic(topic, options)
+    try {
+      await this.#log.deleteTopic(topic, options)
+    } catch (error) {
+      const holder = isGoetheError(error, 'GOETHE_CONFLICT') && error.details.consumer
+      const isHidden = options?.ifUnused && holder && (await this.#hides(topic, holder))
+      throw isHidden ? isHeldTopic(topic, hiddenHolder) : error
+    }
   }
 
   verify(options?: VerifyOptions): AsyncIterableIterator<VerifyStep> {

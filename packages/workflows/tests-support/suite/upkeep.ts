@@ -1,7 +1,7 @@
 import type { BasicLogApi } from '@goethe/core'
 import { expect, test } from 'vitest'
 import { type Run, UnknownRunError, workflows } from '../../src/index.js'
-import type { OpenLog } from '../logs.js'
+import { type OpenLog, withoutServer } from '../logs.js'
 import { replacing } from '../rival.js'
 import { Gate, aborted, awaitPayment, day, fail, minute, paid, setUp } from '../set-up.js'
 
@@ -115,7 +115,7 @@ export function testUpkeep(open: OpenLog): void {
     const { flows, pass } = await deploy({ awaitPayment })
     await flows.start('awaitPayment', 'r', 1)
     await pass(minute)
-    await log.cursor('workflows', 'keeper').delete()
+    await withoutServer(log).cursor('workflows', 'keeper').delete()
     await log.trim('workflows', { before: 'end' })
     await pass(60 * minute)
     expect((await flows.list({ state: 'failed' })).runs).toMatchObject([
@@ -344,7 +344,9 @@ export function testUpkeep(open: OpenLog): void {
     const { log, deploy } = await setUp(open)
     await (await deploy({})).worker.close()
     const { lastId } = await log.append('payments', paid(1))
-    await log.cursor('payments', 'workflows-router', { hold: false }).seek({ after: lastId })
+    await withoutServer(log)
+      .cursor('payments', 'workflows-router', { hold: false })
+      .seek({ after: lastId })
     await log.pauseConsumer('payments', 'workflows-router')
     await deploy({})
     expect(await log.cursors({ topic: 'payments' })).toMatchObject([{ hold: true, sequence: 1 }])

@@ -1,10 +1,10 @@
 /**
  * The cursors that a projection or the workers of a journal move by themselves. A change by hand would destroy runs, or
- * only seem to work. The command line, the console and the HTTP API ask here before they change a cursor.
+ * only seem to work. The command line, the console and the server ask here before they change a cursor.
  */
-import type { CursorDescription } from '../api/cursor-api.js'
+import type { CursorDescription, CursorOptions } from '../api/cursor-api.js'
 import type { ProjectionDescription } from '../api/projection-api.js'
-import { checkCursorTopics } from '../arguments/cursor-topics.js'
+import { checkCursorTopics, isOverSeveral } from '../arguments/cursor-topics.js'
 import { ArgumentError, GoetheError, isGoetheError } from '../errors.js'
 import { holdOfProjection, journalConsumers, journalKeepers } from './place-markers.js'
 
@@ -29,11 +29,16 @@ export interface CursorManager {
 
 const routerEnd = '-router'
 
+/** The journal that a router with this name would serve. */
+export function journalOfRouter(consumer: string): string | undefined {
+  return (consumer.endsWith(routerEnd) && consumer.slice(0, -routerEnd.length)) || undefined
+}
+
 /** False if the name alone shows that nothing manages the cursor. */
 export function mayBeManaged(consumer: string): boolean {
   return (
     consumer.startsWith(holdOfProjection('')) ||
-    consumer.endsWith(routerEnd) ||
+    journalOfRouter(consumer) !== undefined ||
     journalKeepers.includes(consumer) ||
     journalConsumers.includes(consumer)
   )
@@ -58,6 +63,25 @@ export async function checkCursorChange(
   if (!manager?.refuses.includes(change)) return
   const message = `You cannot ${change} the cursor '${cursor.consumer}'. ${manager.advice}`
   throw new GoetheError('GOETHE_CONFLICT', message)
+}
+
+/** Whether workers or a projection move a cursor with this name in this way. A server cannot tell them from an operator. */
+export function isOwnMove(consumer: string, to: unknown, hold: CursorOptions['hold']): boolean {
+  const isId = to === 'start' || typeof to === 'bigint' || 'after' in Object(to)
+  if (!isId || journalConsumers.includes(consumer)) return false
+  return hold === true || consumer.startsWith(holdOfProjection(''))
+}
+
+/** Whether workers or a projection may delete a cursor with this name. */
+export function isOwnDeletion(consumer: string): boolean {
+  return consumer !== 'keeper' && consumer !== 'executor'
+}
+
+export function keeperInUse(journal: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `The cursor 'keeper' protects the runs of workflows in '${journal}'. Keep its hold, and give your consumer another name`,
+  )
 }
 
 async function projectionOf(
@@ -93,11 +117,15 @@ async function journalOf(
   log: CursorCatalog,
   { topic, consumer }: CursorName,
 ): Promise<CursorManager | undefined> {
-  const isRouter = consumer.endsWith(routerEnd)
+  const routed = journalOfRouter(consumer)
+  const isRouter = routed !== undefined
   const isKeeper = journalKeepers.includes(consumer)
   if (!isRouter && !isKeeper && !journalConsumers.includes(consumer)) return undefined
-  const journal = isRouter ? consumer.slice(0, -routerEnd.length) : topic
-  if (!(await hasWorkerCursors(log, journal))) return undefined
+  const journal = routed ?? topic
+  if (isRouter && !(await cursorsIn(log, topic)).get(consumer)?.hold) return undefined
+  // Every worker of workflows creates these two cursors in its journal.
+  const own = await cursorsIn(log, journal)
+  if (!own.get('keeper')?.hold || !own.has('executor')) return undefined
   const runs = `the runs in '${journal}'`
   const toEnd = 'To end a run, cancel it.'
   if (isKeeper) {
@@ -107,25 +135,26 @@ async function journalOf(
       advice: `It keeps trims and retention from destroying ${runs}. ${toEnd} To remove finished runs sooner, lower keepMs. To remove all runs, delete the topic.`,
     }
   }
-  // The manual has users delete the router of a topic that they no longer watch.
+  const advice = `It wakes ${runs}, which would wait for ever if it skipped an event. ${toEnd} To repeat a failed run, retry it.`
+  if (!isRouter) return { type: 'journal', refuses: ['move', 'delete'], advice }
   return {
     type: 'journal',
-    refuses: isRouter ? ['move'] : ['move', 'delete'],
-    advice: `It wakes ${runs}, which would wait for ever if it skipped an event. ${toEnd} To repeat a failed run, retry it.`,
+    refuses: ['move', 'release'],
+    advice: `${advice} If no worker watches this topic any more, delete the cursor.`,
   }
 }
 
-/** Every worker of workflows creates these two cursors in its journal. */
-async function hasWorkerCursors(log: CursorCatalog, topic: string): Promise<boolean> {
+/** The cursors of exactly this topic, by name. Workflows have no cursor over several topics. */
+async function cursorsIn(
+  log: CursorCatalog,
+  topic: string,
+): Promise<ReadonlyMap<string, Pick<CursorDescription, 'hold'>>> {
   try {
-    const own = (await log.cursors({ topic })).filter((cursor) => cursor.topic === topic)
-    return (
-      own.some(({ consumer, hold }) => consumer === 'keeper' && hold) &&
-      own.some(({ consumer }) => consumer === 'executor')
-    )
+    const all = isOverSeveral(topic) ? [] : await log.cursors({ topic })
+    return new Map(all.filter((one) => one.topic === topic).map((one) => [one.consumer, one]))
   } catch (error) {
     // The name of another consumer may end like that of a router, and begin with anything.
-    if (isGoetheError(error, 'GOETHE_FORBIDDEN') || error instanceof ArgumentError) return false
+    if (isGoetheError(error, 'GOETHE_FORBIDDEN') || error instanceof ArgumentError) return new Map()
     throw error
   }
 }

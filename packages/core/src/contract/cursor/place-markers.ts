@@ -22,3 +22,6 @@ export const journalConsumers: readonly string[] = ['executor', 'sweeper']
 export function holdOfProjection(name: string): string {
   return `projection-${name.replaceAll(':', '%3A')}`
 }
+
+/** A server puts this in the place of a holding consumer that its caller may not list. */
+export const hiddenHolder = '(hidden)'

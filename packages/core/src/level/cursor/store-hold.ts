@@ -5,6 +5,7 @@ import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { noteNewHold } from '../../contract/removal/new-holds.js'
 import type { CursorContext } from './cursor-context.js'
 import { hasUndecidedHold } from './held-queries.js'
+import { refuseKeeper } from './managed-records.js'
 
 /** See `EventLogApi.setHold`. It writes nothing if the cursor is already as it should be. */
 export async function storeHold(
@@ -15,6 +16,7 @@ export async function storeHold(
   hold: boolean,
 ): Promise<boolean> {
   const { name: topic } = checkSetHold(topics, consumer, hold)
+  if (!hold) await refuseKeeper({ cursors, store }, topic, consumer)
   let isChanged = false
   const change = (record: CursorRecord): CursorRecord => {
     isChanged = record.hold !== hold || record.boundedHold === true || hasUndecidedHold(record)

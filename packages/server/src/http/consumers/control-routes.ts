@@ -7,7 +7,6 @@ import { selectingOptions } from '../parameters/misplaced-options.js'
 import { answers, consumerParams, object } from '../parameters/schemas.js'
 import { holdBody, retryBody, retrySchema, workQuery, workSchema } from './cursor-schemas.js'
 import { type ConsumerParams, cursorPath, tags } from './cursor-path.js'
-import { checkCursorChange } from '@goethe/core/internal'
 
 export function controlRoutes(app: FastifyInstance): void {
   pauseRoutes(app)
@@ -87,7 +86,6 @@ function holdRoute(app: FastifyInstance): void {
     },
     async (request, reply) => {
       const { topic, consumer } = request.params
-      if (!request.body.hold) await checkCursorChange(logOf(request), request.params, 'release')
       const exists = await logOf(request).setHold(topic, consumer, request.body.hold)
       return sendJson(reply, toJson({ exists }))
     },

@@ -3,13 +3,7 @@
  * with the session that it got.
  */
 import { GoetheError, type Position } from '@goethe/core'
-import {
-  type CursorCatalog,
-  FutureStarts,
-  checkCursorChange,
-  managerOf,
-  wantedHold,
-} from '@goethe/core/internal'
+import { FutureStarts, wantedHold } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import type { ServedCursor } from '../../store/served-log.js'
 import type { ServerContext } from '../../server-context.js'
@@ -131,7 +125,6 @@ export function cursorMoveRoutes(app: FastifyInstance, context: ServerContext): 
       const { topic, consumer } = request.params
       const cursor = logOf(request).cursor(topic, consumer, { session, hold })
       const target = withoutCursor(parseCursorStart('to', to, context.clock.now()))
-      if (!hold) await checkMove(logOf(request), request.params, target)
       await cursor.seek(target)
       const position = await cursor.position()
       const warned = await warnOfMove(reply, cursor, target, position)
@@ -151,20 +144,10 @@ export function cursorMoveRoutes(app: FastifyInstance, context: ServerContext): 
     },
     async (request, reply) => {
       const { topic, consumer } = request.params
-      const log = logOf(request)
-      // Workers delete some of their own cursors in this way, but never the one that protects their runs.
-      if (consumer === 'keeper') await checkCursorChange(log, request.params, 'delete')
-      await log.cursor(topic, consumer).delete()
+      await logOf(request).cursor(topic, consumer).delete()
       return sendJson(reply, toJson({ deleted: consumer }))
     },
   )
-}
-
-/** Workflows pass a hold whenever they move their own cursors. Projections pass a hold or an id. */
-async function checkMove(log: CursorCatalog, cursor: ConsumerParams, to: Position): Promise<void> {
-  const isId = typeof to === 'bigint' || 'after' in Object(to)
-  if (isId && (await managerOf(log, cursor))?.type !== 'journal') return
-  await checkCursorChange(log, cursor, 'move')
 }
 
 function answerOf(

@@ -11,6 +11,7 @@ import { deleteCursor } from '../../cursor/cursor-deletion.js'
 import { placeCursor } from '../../cursor/cursor-placement.js'
 import { HashedQuery } from '../../../contract/cursor/hashed-query.js'
 import { type TopicLetters, withdrawLetters } from '../../cursor/letter-notes.js'
+import { isManaged, refuseKeeper } from '../../cursor/managed-records.js'
 import {
   type SameNameCursor,
   SameNameCursors,
@@ -74,6 +75,7 @@ export async function inheritProgress(
   workers: RunningWorkers,
   heir: Heir,
 ): Promise<void> {
+  await refuseKeeper(context, heir.topics.name, heir.consumer)
   await inheritAndClaim(context, workers, heir)
   if (heir.holds && !heir.isOver() && (await hasOldHold(context, workers, heir)))
     heir.warn(oldHoldWarning(heir.consumer, heir.topics.name))
@@ -87,7 +89,11 @@ async function hasOldHold(
 ): Promise<boolean> {
   try {
     const names = await new SameNameCursors(context).holding(topics.selector, consumer)
-    return names.some((name) => name !== topics.name && !workers.areAt(name, consumer))
+    for (const name of names) {
+      const isLeft = name !== topics.name && !workers.areAt(name, consumer)
+      if (isLeft && !(await isManaged(context, name, consumer))) return true
+    }
+    return false
   } catch (error) {
     // Damage in another cursor must not stop this consumer.
     if (isGoetheError(error, 'GOETHE_CORRUPT')) return false
@@ -159,13 +165,11 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCu
   const stored = await context.cursors.read(topics.name, consumer)
   // Most consumers have never changed, and need no search.
   if (!asks && stored && !hasNoPosition(stored) && stored.inherited === undefined) return []
-  const all = await new SameNameCursors(context)
-    .all(topics.selector, consumer)
-    .catch((error: unknown) => {
-      // Damage in another cursor must not stop a consumer that does not need it.
-      if (asks || !isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-      return []
-    })
+  const all = await relatedCursors(context, heir).catch((error: unknown) => {
+    // Damage in another cursor must not stop a consumer that does not need it.
+    if (asks || !isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    return []
+  })
   const own = all.find((one) => one.topics.name === topics.name)
   const others = all.filter((one) => one !== own)
   if (own !== undefined && asks) return laterSources(heir, own, others)
@@ -177,6 +181,18 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCu
   }
   const returns = others.some((other) => hasSource(other, topics))
   return asks || !heir.declines || returns ? others : []
+}
+
+/** The cursors of the heir's name that share a topic with it. Those of a journal or a projection are related to none. */
+async function relatedCursors(
+  context: CursorContext,
+  { topics, consumer }: Heir,
+): Promise<SameNameCursor[]> {
+  if (await isManaged(context, topics.name, consumer)) return []
+  const related: SameNameCursor[] = []
+  for (const one of await new SameNameCursors(context).all(topics.selector, consumer))
+    if (!(await isManaged(context, one.topics.name, consumer))) related.push(one)
+  return related
 }
 
 /** The sources of a consumer that already has a position. */

@@ -1,0 +1,79 @@
+/**
+ * Refuses the changes of a journal's or a projection's cursor that its manager forbids. Workers and projections use the
+ * same calls as operators, so this lets through what they send themselves, and that costs no lookup.
+ */
+import type { CursorStart, ReadTopics } from '@goethe/core'
+import {
+  type CursorChange,
+  checkCursorChange,
+  checkCursorTopics,
+  isOwnDeletion,
+  isOwnMove,
+  mayBeManaged,
+} from '@goethe/core/internal'
+import { boundLog } from '../store/bound-log.js'
+import type { ServedCursor, ServedCursorOptions, ServedLog } from '../store/served-log.js'
+
+export function guardManagedCursors(log: ServedLog): ServedLog {
+  const guarded: Partial<ServedLog> = {
+    cursor: (topics, consumer, options) =>
+      mayBeManaged(consumer)
+        ? guardedCursor(log, topics, consumer, options)
+        : log.cursor(topics, consumer, options),
+    async pauseConsumer(topics, consumer) {
+      await checkCursorChange(log, nameOf(topics, consumer), 'pause')
+      return log.pauseConsumer(topics, consumer)
+    },
+    async setHold(topics, consumer, hold) {
+      if (!hold) await checkCursorChange(log, nameOf(topics, consumer), 'release')
+      return log.setHold(topics, consumer, hold)
+    },
+  }
+  return Object.setPrototypeOf(guarded, boundLog(log)) as ServedLog
+}
+
+function guardedCursor(
+  log: ServedLog,
+  topics: ReadTopics,
+  consumer: string,
+  options: ServedCursorOptions | undefined,
+): ServedCursor {
+  const name = nameOf(topics, consumer)
+  const check = (change: CursorChange): Promise<void> => checkCursorChange(log, name, change)
+  // A new cursor stores its option `hold` at once, and that must not precede the check.
+  let opened: ServedCursor | undefined
+  const cursor = (): ServedCursor => (opened ??= log.cursor(topics, consumer, options))
+  return {
+    ...name,
+    get session() {
+      return cursor().session
+    },
+    async begin(from) {
+      await check('move')
+      return cursor().begin(from)
+    },
+    async commit(event) {
+      // The call that began the session was checked.
+      if ((opened ?? options)?.session === undefined) await check('move')
+      return cursor().commit(event)
+    },
+    async seek(to: CursorStart) {
+      if (!isOwnMove(consumer, to, options?.hold)) await check('move')
+      return cursor().seek(to)
+    },
+    async delete() {
+      if (!isOwnDeletion(consumer)) await check('delete')
+      return cursor().delete()
+    },
+    read: (bounds) => cursor().read(bounds),
+    lag: (consistency) => cursor().lag(consistency),
+    position: (consistency) => cursor().position(consistency),
+    missedTo: () => cursor().missedTo(),
+    saveStart: async (from) => cursor().saveStart?.(from),
+    startsAnew: async () => (await cursor().startsAnew?.()) === true,
+  }
+}
+
+function nameOf(topics: ReadTopics, consumer: string): { topic: string; consumer: string } {
+  return { topic: checkCursorTopics(topics).name, consumer }
+}
