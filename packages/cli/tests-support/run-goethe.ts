@@ -12,6 +12,8 @@ export interface RunOptions {
   terminal?: boolean
   /** Interrupts the command, as Ctrl-C does, once standard output contains this text. */
   interruptAt?: string
+  /** Runs while the command asks for confirmation. The answer is then yes. */
+  beforeYes?: () => Promise<unknown>
   /** Lets the test interrupt the command itself. */
   stop?: AbortController
 }
@@ -30,6 +32,7 @@ export async function runGoethe(
     environment = {},
     terminal = false,
     interruptAt,
+    beforeYes,
     stop = new AbortController(),
   }: RunOptions = {},
 ): Promise<RunResult> {
@@ -48,10 +51,17 @@ export async function runGoethe(
       stop.abort(new Ending('Ended by Ctrl-C', 130))
     }
   })
-  const stderr = capture()
+  const question = Promise.withResolvers<void>()
+  const stderr = capture((all) => {
+    if (all.includes('[y/N]')) question.resolve()
+  })
+  async function* typed(): AsyncGenerator<Buffer> {
+    if (beforeYes !== undefined) await question.promise.then(beforeYes)
+    yield Buffer.from(beforeYes === undefined ? input : 'y\n')
+  }
   const shell: Shell = {
     environment,
-    input: Object.assign(Readable.from([Buffer.from(input)]), { isTTY: terminal }),
+    input: Object.assign(Readable.from(typed()), { isTTY: terminal }),
     output: new Output(stdout.stream, environment),
     notes: new Output(stderr.stream, environment),
     signal: stop.signal,

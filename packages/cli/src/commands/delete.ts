@@ -53,7 +53,8 @@ export function deleteCommand(shell: Shell): Command {
     details: [
       `The command deletes the topic with its events, consumers and settings. A later append creates a new
 topic that starts with sequence 1. The command first prints what it will delete. Then it asks for
-confirmation, unless you pass --yes. Without a terminal, --yes is required.
+confirmation, unless you pass --yes. Without a terminal, --yes is required. If an event arrives
+while the command asks, it deletes nothing.
 
 The log also erases the dead letters of the topic's events. The command ends when the old bytes have
 left the files of all members. PostgreSQL keeps the old bytes in its files, but no query finds them.`,
@@ -85,7 +86,8 @@ async function deleteTopic(
   await shell.notes.line(
     `This removes ${name} with ${events}${period}, its consumers and settings.`,
   )
-  const { lastId, ifUnused } = options
+  // The operator confirms a number of events, so a later append must stop the deletion.
+  const { lastId = options.yes ? undefined : description?.last.id, ifUnused } = options
   if (!ifUnused && (await hasWaitingEvents(log, topic)))
     await shell.notes.line('It also removes the scheduled events of the topic.')
   await confirm(shell, `Remove ${name} with ${events} for good?`, options)

@@ -1,4 +1,4 @@
-import { type ExpireResult, expireTopics, isGoetheError } from '@goethe/core'
+import { type ExpireResult, type ExpiryLog, expireTopics, isGoetheError } from '@goethe/core'
 import { plural } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 import { parseAge } from '../arguments/duration.js'
@@ -8,7 +8,7 @@ import { exitCode } from '../output/exit-code.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
 import { confirm } from '../removal/confirm.js'
-import { withoutRemovals } from '../removal/without-removals.js'
+import { expiryPlan } from '../removal/expiry-plan.js'
 import type { Shell } from '../shell.js'
 import { lacksPreviews, noPreviewText } from '../removal/removal.js'
 
@@ -36,8 +36,10 @@ export function expireCommand(shell: Shell): Command {
       const expiry = { ageMs: Math.ceil(options.age), deleteEmpty: options.deleteEmpty, signal }
       const name = escapeControls(`${prefix}*`)
       await withLog(shell, options, { create: false }, async (log) => {
+        let target: ExpiryLog = log
         if (options.dryRun || !options.yes) {
-          const planned = await expireTopics(withoutRemovals(log), prefix, expiry).catch(noPlan)
+          const { dryLog, boundedLog } = expiryPlan(log)
+          const planned = await expireTopics(dryLog, prefix, expiry).catch(noPlan)
           const amount = planned ? amountText(planned) : 'the old events'
           const text = planned
             ? `This removes ${amount} of ${name}${heldText(planned)}.`
@@ -46,8 +48,9 @@ export function expireCommand(shell: Shell): Command {
           if (!options.dryRun || !planned) await notes.line(text)
           if (options.dryRun) return output.json({ prefix, dryRun: true, ...planned })
           await confirm(shell, `Remove ${amount} of ${name} for good?`, options)
+          if (planned) target = boundedLog
         }
-        const result = await expireTopics(log, prefix, expiry)
+        const result = await expireTopics(target, prefix, expiry)
         if (json) return output.json({ prefix, ...result })
         await output.line(`${amountText(result)} of ${name} removed${heldText(result)}`)
       })

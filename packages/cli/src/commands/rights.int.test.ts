@@ -49,9 +49,15 @@ test.each([
 test('a caller without the right to read is told that the number of removed events is unknown', async () => {
   await goethe('everything', 'append orders Faust')
   expect((await goethe('admin', 'trim orders --before now --yes')).stderr).toContain(
-    'you have no permission to read',
+    "is unknown: Missing permission 'read' on 'orders'",
   )
   expect((await goethe('everything', 'read orders')).stdout).toBe('')
+})
+
+test('a dry run names the permission that it lacks', async () => {
+  await goethe('everything', 'append orders Faust')
+  const { stderr } = await goethe('read', 'trim orders --before end --dry-run')
+  expect(stderr).toContain("Missing permission 'consume' on 'orders'")
 })
 
 function goethe(token: string, line: string) {

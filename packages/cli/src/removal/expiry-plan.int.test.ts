@@ -4,7 +4,7 @@ import { manualClock } from '@goethe/core/testing'
 import { openLog } from '@goethe/store'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
-import { withoutRemovals } from './without-removals.js'
+import { expiryPlan } from './expiry-plan.js'
 
 test('a dry run of many topics lists the cursors a few times, and finds each kind of hold', async () => {
   const { folder, remove } = await temporaryFolder()
@@ -20,7 +20,7 @@ test('a dry run of many topics lists the cursors a few times, and finds each kin
   await log.cursor('*', 'lagging').seek('start')
   const cursors = vi.spyOn(log, 'cursors')
   const options = { ageMs: 1000, clock, deleteEmpty: true }
-  const planned = await expireTopics(withoutRemovals(log), 's-', options)
+  const planned = await expireTopics(expiryPlan(log).dryLog, 's-', options)
   expect(cursors.mock.calls.length).toBeLessThan(7)
   expect(planned).toEqual({ events: 54, topics: 27, held: 13 })
   expect(await expireTopics(log, 's-', options)).toEqual(planned)
