@@ -248,6 +248,15 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     expect(await button('Move').count()).toBe(0)
   })
 
+  test('does not advise the release of the keeper in a trim', async () => {
+    await work({ 'kept-in-trim': 'collect' })
+    await logIn('admin', 'topics/workflows')
+    await button('Trim').click()
+    await page.getByLabel('Remove events before').fill('end')
+    const preview = page.getByRole('dialog').getByText(/keeper holds .* lower keepMs/)
+    expect(await preview.textContent()).not.toContain('release')
+  })
+
   test('says that the retry of a child does not continue its parent', async () => {
     await work({ pandora: 'sell' })
     await logIn('operator', 'workflows/pandora%2Fpaper')

@@ -7,10 +7,13 @@ import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { topicsText } from './consumer-link.js'
 import { purposeOf } from './trouble.js'
+import { useManager } from './use-manager.js'
 
 /** The buttons that set or release the hold of a consumer. Only administrators get them, because a release can lose jobs. */
 export function HoldAction({ cursor }: { cursor: Cursor }): JSX.Element | null {
+  const manager = useManager(cursor)
   if (purposeOf(cursor) !== undefined || !mayInAll('admin', cursor)) return null
+  const mayRelease = manager !== undefined && !manager?.refuses.includes('release')
   const ask = (hold: boolean) => () => openDialog(<HoldDialog cursor={cursor} hold={hold} />)
   return (
     <>
@@ -19,7 +22,7 @@ export function HoldAction({ cursor }: { cursor: Cursor }): JSX.Element | null {
           Hold events
         </button>
       )}
-      {(cursor.hold || cursor.boundedHold) && (
+      {mayRelease && (cursor.hold || cursor.boundedHold) && (
         <button type="button" onClick={ask(false)}>
           Release events
         </button>

@@ -17,6 +17,7 @@ export function usePreview<Input, Effect>(
   const answer = useAnswer(input === undefined ? undefined : JSON.stringify(input), {
     load: (_key, options) => load(input!, options),
     everyMs: refreshMs,
+    isCostly: true,
   })
   // An earlier result may understate the loss by now.
   if (answer.problem !== undefined) return { ...answer, result: undefined, isShown: true }

@@ -1,6 +1,8 @@
 import {
+  type CursorManager,
   type ParsedText,
   dateOf,
+  hiddenHolder,
   isFutureTrim,
   isTimePosition,
   nanoseconds,
@@ -8,6 +10,7 @@ import {
 } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { useManager } from '../consumers/use-manager.js'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
 import { Dialog } from '../parts/dialog.js'
 import { Field } from '../parts/field.js'
@@ -35,8 +38,6 @@ interface Trimmed {
   readonly heldBy?: string
 }
 
-const holdAdvice = 'To remove those too, release its events on its page.'
-
 /** Removes the first events of a topic, and says first how many. */
 export function TrimDialog({ topic }: { topic: string }): JSX.Element {
   const description = useDescription(topic).result
@@ -48,10 +49,16 @@ export function TrimDialog({ topic }: { topic: string }): JSX.Element {
   const { result, problem } = preview
   const uncounted = useAnswer(problem === undefined ? undefined : position, { load: fixedPosition })
   const before = result ? endOf(result) : uncounted.result
+  const holder = result?.heldBy
+  const advice = holdAdvice(holder, useManager({ topic, consumer: holder ?? '' }))
   const trim = async (): Promise<Outcome> => {
     const path = pathOf(['v1', 'topics', topic, 'trim'])
     const body = { before }
-    return outcomeOf(await call<Trimmed>(path, { method: 'POST', body }), result ?? undefined)
+    return outcomeOf(
+      await call<Trimmed>(path, { method: 'POST', body }),
+      result ?? undefined,
+      advice,
+    )
   }
   return (
     <Dialog
@@ -68,7 +75,7 @@ export function TrimDialog({ topic }: { topic: string }): JSX.Element {
         parsed={parsed}
         onChange={setText}
       />
-      <ActionPreview preview={preview} textOf={effectText} />
+      <ActionPreview preview={preview} textOf={(effect) => effectText(effect, advice)} />
       <Problem text={uncounted.problem} />
     </Dialog>
   )
@@ -107,13 +114,22 @@ function endOf({ count, deadLetterCount, time, beforeId }: Trim): string | undef
   return count + deadLetterCount === 0 ? undefined : (time ?? idText(beforeId))
 }
 
-function effectText(trim: Trim | null): string {
+/** `manager` is undefined until the page knows it. */
+function holdAdvice(holder: string | undefined, manager: CursorManager | null | undefined): string {
+  if (holder === undefined || holder === hiddenHolder || manager === undefined) return ''
+  return manager?.refuses.includes('release')
+    ? manager.advice
+    : 'To remove those too, release its events on its page.'
+}
+
+function effectText(trim: Trim | null, advice: string): string {
   if (trim === null) return 'The topic has no events.'
   const { count, heldBy, delayedCount, leavesOlder, deadLetterCount, time } = trim
   const sentences = [
     `This removes ${extentText(trim)}.`,
     leavesOlder && 'Older events that have arrived after a younger one stay.',
-    heldBy && `${heldBy} holds ${plural(delayedCount, 'more event')}. ${holdAdvice}`,
+    heldBy && `${heldBy} holds ${plural(delayedCount, 'more event')}.`,
+    advice,
     heldBy && time && 'If that hold ends before you confirm, they go too.',
     letterText(trim),
     count + deadLetterCount > 0 && 'Removed events cannot come back.',
@@ -121,10 +137,13 @@ function effectText(trim: Trim | null): string {
   return sentences.filter(Boolean).join(' ')
 }
 
-function outcomeOf({ count, heldBy }: Trimmed, preview: Trim | undefined): Outcome {
+function outcomeOf({ count, heldBy }: Trimmed, preview: Trim | undefined, advice: string): Outcome {
   const removed = `Removed ${plural(count, 'event')}.`
   const holder = heldBy ?? preview?.heldBy
-  if (holder !== undefined) return shortfall(`${removed} ${holder} holds the rest. ${holdAdvice}`)
+  if (holder !== undefined) {
+    const held = `${removed} ${holder} holds the rest.`
+    return shortfall(holder === preview?.heldBy ? `${held} ${advice}` : held)
+  }
   if (count >= (preview?.count ?? 1)) return done(removed)
   const reason = preview ? 'The others were gone already.' : 'None is before this position.'
   return shortfall(`${removed} ${reason}`)
