@@ -1,11 +1,5 @@
 /** Splits `expireTopics` into a dry run and a run that removes no more than the dry run has found. */
-import {
-  type CursorDescription,
-  type EventLogApi,
-  type ExpiryLog,
-  GoetheError,
-  type RemovalPreview,
-} from '@goethe/core'
+import { type CursorDescription, type EventLogApi, type ExpiryLog, GoetheError } from '@goethe/core'
 import { holdsOfManyTopics } from './holding-cursors.js'
 
 export interface ExpiryPlan {
@@ -17,7 +11,7 @@ export interface ExpiryPlan {
 
 export function expiryPlan(log: EventLogApi): ExpiryPlan {
   const holdsOf = holdsOfManyTopics(log)
-  const trims = new Map<string, RemovalPreview>()
+  const trims = new Map<string, { endId: bigint; heldBy: string | undefined }>()
   const lastIds = new Map<string, bigint | undefined>()
   const reads: Omit<ExpiryLog, 'trim' | 'deleteTopic'> = {
     read: (topics, options) => log.read(topics, options),
@@ -30,7 +24,9 @@ export function expiryPlan(log: EventLogApi): ExpiryPlan {
     ...reads,
     async trim(topic, { before }) {
       const preview = await log.previewRemoval(topic, { before })
-      trims.set(topic, preview)
+      const { beforeId, heldBy } = preview
+      // An expiry trims by an id of the past, so only the end of a hold can add events.
+      trims.set(topic, { endId: heldBy === undefined ? (before as bigint) : beforeId, heldBy })
       return preview
     },
     async deleteTopic(topic, { lastId }) {
@@ -43,9 +39,9 @@ export function expiryPlan(log: EventLogApi): ExpiryPlan {
     async trim(topic, options) {
       const planned = trims.get(topic)
       if (planned === undefined) return { count: 0, throughSequence: 0, heldBy: undefined }
-      // An expiry trims by id. A dead letter may have got a hold since the dry run.
-      const isLower = (options.before as bigint) < planned.beforeId
-      const bounded = isLower ? options : { ...options, before: planned.beforeId }
+      // A dead letter may have got a hold since the dry run.
+      const isLower = (options.before as bigint) < planned.endId
+      const bounded = isLower ? options : { ...options, before: planned.endId }
       const result = await log.trim(topic, bounded)
       return { ...result, heldBy: result.heldBy ?? planned.heldBy }
     },
