@@ -19,6 +19,18 @@ export interface Edit {
 export const upgradeSteps: readonly UpgradeStep[] = [
   { title: 'Declare `output` beside a transform that changes its own result' },
   {
+    title: 'Close a worker before you start it with other topics',
+    // This test provokes a warning that now needs two programs, so its second worker stands for another one.
+    edits: [
+      {
+        file: 'snippets/advice/consumers.test.ts',
+        from: "drain(log.consumer(['a', 'b'], 'w', heir))\n  if (!follows) await expect.poll",
+        to: `drain(log.consumer(['a', 'b'], 'w', { ...heir, ...{ [Symbol.for('goethe.anyMatch')]: true } }))
+  if (!follows) await expect.poll`,
+      },
+    ],
+  },
+  {
     title: 'Use a manual clock to give events old ids',
     edits: ['expire-topics', 'expire-topics-job'].flatMap((name) => {
       const file = `snippets/${name}.mjs`
