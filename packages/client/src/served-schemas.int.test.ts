@@ -4,6 +4,7 @@ import { openPostgresLog } from '@goethe/postgres'
 import { MemoryLevel } from 'memory-level'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { withTracing } from '../../extensions/src/opentelemetry/with-tracing.js'
+import { markText } from '../../extensions/src/schemas/output-mark.js'
 import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
@@ -112,6 +113,13 @@ function checksOn(open: () => Promise<ServableLog>): void {
       const paid = { type: 'Paid', data: { amount: 1 } } as const
       const exact = withSchemas(clients[way], schemas)
       await expect(exact.append('paid', paid)).rejects.toThrow('transform again')
+      const payload = '{"amount":500}'
+      const relay = (version: number) => {
+        const metadata = { schemaoutput: markText('Paid', payload, { version, kinds: '' }) }
+        return clients[way].append('paid', { type: 'Paid', payload, metadata })
+      }
+      await expect(relay(1)).rejects.toThrow('may transform this data a second time')
+      await expect(relay(2)).rejects.toThrow('names version 2')
       await exact.append('paid', { ...booked, type: 'Booked' })
       await withSchemas(clients[way], schemas, { exact: false }).append('paid', paid)
       expect((await exact.seek('paid', 'end'))?.data).toEqual({ amount: 100 })

@@ -120,6 +120,7 @@ describe.skipIf(!hasPostgres)('a transaction of a log in PostgreSQL', () => {
       ...(await traced.scheduled('orders')),
     ]
     const metadata = {
+      schemafields: expect.any(String),
       schemaoutput: expect.any(String),
       traceparent: expect.stringContaining(traceId),
     }

@@ -37,8 +37,8 @@ export const mutants: Mutant[] = [
     ...worker,
     promise: 'Readers get the declared shape',
     file: 'packages/extensions/src/schemas/checked-new-event.ts',
-    before: '= checkedOwn(written, ',
-    after: '= checkedOwn(read, ',
+    before: 'const checked = checkedBy(written, ',
+    after: 'const checked = checkedBy(read, ',
   },
   {
     name: 'a replaced projection waits for the events of its own query',

@@ -5,10 +5,25 @@ import { isPlain } from './same-output.js'
 /** Libraries look for these to learn what kind of value they have. */
 const probes = new Set(['then', 'toJSON'])
 
-/** The fields that the schema looks for and the JSON lacks. Each is optional or has a default. */
+export interface Watched {
+  /** The fields that the schema looks for and the JSON lacks. Each is optional or has a default. */
+  readonly absent: Field[]
+  /** How often the schema has read a value again, as a union does for each further member. */
+  readonly rereads: number
+  /** The names of the objects whose keys the schema has listed, as it does for a record. */
+  readonly listed: ReadonlySet<string>
+}
+
 export function absentFields(json: string, validate: (data: unknown) => unknown): Field[] {
   if (json === '') return [{ name: 'data', places: [{ path: [], value: undefined }] }]
+  return watch(json, validate).absent
+}
+
+/** Runs a schema on the data of the JSON. */
+export function watch(json: string, validate: (data: unknown) => unknown): Watched {
   const fields = new Map<string, Field>()
+  const listed = new Set<string>()
+  let rereads = 0
   const watched = (value: unknown, path: readonly string[], name: string): unknown => {
     if (!isPlain(value)) return value
     if (Array.isArray(value))
@@ -23,8 +38,15 @@ export function absentFields(json: string, validate: (data: unknown) => unknown)
       field.places.push({ path: [...path, key], value: undefined })
       fields.set(field.name, field)
     }
+    const read = new Set<string | symbol>()
     return new Proxy(value, {
-      get: (target, key): unknown => (note(key), Reflect.get(target, key)),
+      get(target, key): unknown {
+        note(key)
+        if (read.has(key) && Object.hasOwn(target, key)) rereads++
+        read.add(key)
+        return Reflect.get(target, key)
+      },
+      ownKeys: (target) => (listed.add(name), Reflect.ownKeys(target)),
       has: (target, key) => (note(key), Reflect.has(target, key)),
     })
   }
@@ -33,5 +55,5 @@ export function absentFields(json: string, validate: (data: unknown) => unknown)
   } catch {
     // A transform may refuse a proxy. The fields that were found until then still count.
   }
-  return [...fields.values()]
+  return { absent: [...fields.values()], rereads, listed }
 }

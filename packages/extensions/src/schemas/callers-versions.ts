@@ -5,20 +5,29 @@ import { checkedBy, storedData } from './checked-new-event.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { refuseNewerFields, refuseReplacedFields } from './forgotten-version.js'
 import { markName, markOf } from './output-mark.js'
+import { markedCopyOf, withoutSecondTransform } from './relayed-event.js'
 import { withAdvice } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
 import { unstoredEvent } from './unstored-event.js'
 
-/** As in the log, an event without a version has version 1. */
+const inputAdvice =
+  "Send the input: pass { exact: false } to the client's withSchemas, and copy no metadata from a stored event. " +
+  "To copy a stored event as it is, append it to the application's own log"
+
+/** As in the log, a valid mark names the version, and an event without a version has version 1. */
 export function checkedInItsVersion(
   { written, read }: TypeSchemas,
-  formOf: FormOf,
+  ownFormOf: FormOf,
   event: NewEvent,
   topic: string,
   id: bigint | undefined,
 ): NewEvent {
   const metadata: Record<string, unknown> = { ...event.metadata }
-  const version = declaredVersion(event.type!, metadata['schemaVersion'] ?? 1, read.version)
+  const copy = metadata[markName] === undefined ? undefined : markedCopyOf(event, topic)
+  const named = declaredVersion(event.type!, metadata['schemaVersion'] ?? 1, read.version)
+  const version = copy ? declaredVersion(event.type!, markOf(copy)!.version, read.version) : named
+  // A caller can forge a mark, so the schema still runs.
+  const formOf = copy ? withoutSecondTransform(ownFormOf, inputAdvice) : ownFormOf
   if (version > written.version) {
     if (read.hasTags || !written.hasTags) return checkedBy(read, formOf, event)
     throw new ArgumentError(
@@ -55,7 +64,7 @@ export function checkedInItsVersion(
 export function refuseUnnamedVersion(read: EventSchema, event: NewEvent, topic: string): void {
   if (read.version === 1) return
   const named: unknown = Reflect.get(event.metadata ?? {}, 'schemaVersion') ?? undefined
-  if (named !== undefined || markOf(unstoredEvent(event, topic, 0))?.version === 1) return
+  if (named !== undefined || markedCopyOf(event, topic) !== undefined) return
   throw new ArgumentError(
     `An event '${event.type}' must name the version of its data, from 1 to ${read.version}, as 'schemaVersion' in its ` +
       "metadata. A CloudEvent names it as 'goetheversion'. A client with withSchemas and { exact: false } does not " +
@@ -68,8 +77,7 @@ function declaredVersion(type: string, version: unknown, last: number): number {
     return Number(version)
   throw new ArgumentError(
     typeof version === 'string' && version.endsWith(' (output)')
-      ? `An event '${type}' has the output of its schema, which the server would transform again. Send the input: ` +
-          "pass { exact: false } to the client's withSchemas, and copy no 'schemaVersion' into the metadata"
+      ? `An event '${type}' has the output of its schema, which the server would transform again. ${inputAdvice}`
       : `An event '${type}' must have version 1${last > 1 ? ` to ${last}` : ''} of its schema, which the server checks; ` +
           `its metadata names version ${describeValue(version)}`,
   )

@@ -67,6 +67,7 @@ describe('an output that was stored before the schema changed', () => {
     z.object({ megabytes: z.literal([1, 2]), note: z.string().optional() }),
     z.object({ megabytes: z.number() }).refine(() => false, { path: ['megabytes'] }),
     type({ megabytes: 'number <= 2' }),
+    v.object({ megabytes: v.pipe(v.number(), v.maxValue(2)), note: v.optional(v.string()) }),
   ])('stays as it is under a stricter rule, with one warning (%#)', async (schema) => {
     for (const _ of [1, 2]) await store(first, { megabytes: 3.5 })
     expect(await read(schema)).toEqual([{ megabytes: 3.5 }, { megabytes: 3.5 }])
@@ -121,7 +122,7 @@ describe('an output that was stored before the schema changed', () => {
     const schema = first
       .extend({ secret: z.string() })
       .transform(({ megabytes }) => ({ megabytes }))
-    await expect(read(schema)).rejects.toThrow('output: z.looseObject({ megabytes: z.number() })')
+    await expect(read(schema)).rejects.toThrow('output: z.strictObject({ megabytes: z.number() })')
     expect(await read({ schema, output: first })).toEqual([{ megabytes: 3 }])
   })
 
@@ -176,7 +177,13 @@ describe('an output that was stored before the schema changed', () => {
   test.each<[string, any]>([
     ['a transform', z.object({ megabytes: z.number().max(2) }).transform((d) => ({ ...d, n: 1 }))],
     ['a pipe', type({ megabytes: 'number <= 2' }).pipe((data) => ({ ...data, n: 1 }))],
-    ['valibot', v.object({ megabytes: v.pipe(v.number(), v.maxValue(2)) })],
+    [
+      'a transform of valibot',
+      v.pipe(
+        v.object({ megabytes: v.pipe(v.number(), v.maxValue(2)) }),
+        v.transform((d) => ({ ...d, n: 1 })),
+      ),
+    ],
     ['zod 3', z3.object({ megabytes: z3.number().max(2) })],
     ['zod/mini', mini.object({ megabytes: mini.number().check(mini.lte(2)) })],
   ])("needs 'output' if a stricter rule may hide a field of %s", async (_, schema) => {
@@ -328,7 +335,7 @@ describe('a schema that refuses its output or gives it another shape', () => {
       const [one, two] = [z.object({ a: parsed }), z.object({ a: parsed, b: id })]
       const upcast = (data: { a: number }) => ({ ...data, b: 1 })
       await expect(store(versions(one).prepare(two, upcast), { a: '5' }, exact)).rejects.toThrow(
-        'prepare(schema, upcast, { output: z.looseObject({ a: z.number(), b: z.number() }) })',
+        'prepare(schema, upcast, { output: z.strictObject({ a: z.number(), b: z.number() }) })',
       )
       const all = versions(one).prepare(two, upcast, { output: z.looseObject({ a: id, b: id }) })
       await store(all, { a: '5' }, exact)
@@ -371,10 +378,100 @@ describe('an output that only breaks a rule of its own schema', () => {
     z3.object({ a: z3.string().min(3).trim(), note: z3.string().optional() }),
     v.object({ a: v.pipe(v.string(), v.minLength(3), v.trim()), note: v.optional(v.string()) }),
     type({ a: type('string >= 3').pipe((text) => text.trim()), 'note?': 'string' }),
-  ])("needs 'output' if the schema does not tell its types (%#)", async (schema) => {
-    await store(schema, { a: 'Lotte ' })
-    await expect(store(schema, { a: 'Al ' })).rejects.toThrow('refuses its own output')
-    expect(await read(schema)).toEqual([{ a: 'Lotte' }])
+  ])('may come from trim() with each library (%#)', async (schema) => {
+    for (const a of ['Lotte ', 'Al ', '   ']) await store(schema, { a })
+    expect(await read(schema)).toEqual([{ a: 'Lotte' }, { a: 'Al' }, { a: '' }])
+    expect(warnings).toEqual([])
+  })
+
+  test.each<[SchemaDefinition, unknown, unknown]>([
+    [z.object({ a: z.email().default(''), b: z.unknown() }), { b: 1 }, { a: '', b: 1 }],
+    [mini.object({ a: mini._default(mini.email(), '') }), {}, { a: '' }],
+    [z.iso.date().pipe(z.coerce.date()), '1970-01-01', new Date(0)],
+    [
+      z.object({ a: z.object({ b: z.number().default(1) }).default({} as never) }),
+      {},
+      { a: { b: 1 } },
+    ],
+  ])('may come from a default or a parsed date (%#)', async (schema, input, output) => {
+    await store(schema, input)
+    expect(await read(schema)).toEqual([output])
+  })
+})
+
+describe('a field that a transform makes anew on each run', () => {
+  test.each([0, 1])("needs no 'output' if the clock moves by %i", async (step) => {
+    let now = 5
+    const schema = first.transform((data) => ({ ...data, at: (now += step) }))
+    await store(schema, { megabytes: 3 })
+    now = 99
+    expect(await read(schema)).toEqual([{ megabytes: 3, at: 5 + step }])
+  })
+})
+
+describe('a stored field that the result of the schema lacks', () => {
+  const order = z.number()
+  const data = { order: 1, coupon: 'X1', discount: 20 }
+  const unionOf = (other = {}) =>
+    z.union([
+      z.object({ order, coupon: z.string().min(4), discount: order }),
+      z.object({ order, ...other }),
+    ])
+  const forms = [
+    (schema: z.ZodType) => schema,
+    (output: z.ZodType) => ({ schema: z.any(), output }),
+  ]
+
+  test.each(forms)('stays if another member of a union matches (%#)', async (formOf) => {
+    await store(z.any(), data)
+    expect(await read(formOf(unionOf()))).toEqual([data])
+    expect(warnings).toEqual([expect.stringContaining('does not match its schema in data.coupon')])
+    await expect(read(formOf(unionOf({ due: order.default(9) })))).rejects.toThrow('data.coupon')
+  })
+
+  test.each(forms)('goes with one warning if the schema has lost it (%#)', async (formOf) => {
+    for (const _ of [1, 2]) await store(z.any(), data)
+    expect(await read(formOf(z.object({ order, discount: order })))).toEqual(
+      Array(2).fill({ order: 1, discount: 20 }),
+    )
+    expect(warnings).toEqual([expect.stringContaining('without its stored field data.coupon')])
+  })
+
+  test('stays after an upcast of an event that got a default in the read', async () => {
+    await log.append('a', { type: 'A', data: { megabytes: 3 } })
+    const n = order.default(1)
+    const upcast = (old: any) => ({ ...old, bytes: 3e6 })
+    const all = versions(first.extend({ n })).next(
+      inBytes.extend({ n, m: order.default(2) }),
+      upcast,
+    )
+    expect(await read(all)).toEqual([{ megabytes: 3, bytes: 3e6, n: 1, m: 2 }])
+  })
+})
+
+describe('a value that an enum has lost', () => {
+  const pay = z.enum(['card', 'cash'])
+  const member = (by: string, fields = {}) => z.object({ by: z.literal(by), ...fields })
+  const data = { by: 'x', pay: 'cheque' }
+
+  test.each<z.ZodType>([
+    member('x', { pay: pay.nullable() }),
+    member('x', { pay }).nullable(),
+    z.discriminatedUnion('by', [member('x', { pay }), member('y')]),
+    z.discriminatedUnion('by', [member('y', { pay }), member('x', { pay })]),
+  ])('only causes a warning (%#)', async (schema) => {
+    await store(z.any(), data)
+    expect(await read(schema)).toEqual([data])
+    expect(warnings).toHaveLength(1)
+  })
+
+  test.each<z.ZodType>([
+    z.union([member('x', { pay, n: z.number() }), member('y')]),
+    z.union([z.union([member('x', { n: z.number() }), member('z')]), member('y')]),
+    z.union([member('y'), member('z')]),
+  ])('lets no other member of a union stand in (%#)', async (schema) => {
+    await store(z.any(), data)
+    await expect(read(schema)).rejects.toThrow(SchemaError)
   })
 })
 

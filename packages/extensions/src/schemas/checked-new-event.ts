@@ -1,13 +1,24 @@
-import { ArgumentError, type NewEvent, type Payload, type TimeInput } from '@goethe/core'
+import {
+  ArgumentError,
+  type LogEvent,
+  type NewEvent,
+  type Payload,
+  type TimeInput,
+} from '@goethe/core'
 import { checkKeptInJson, checkTime, describeValue } from '@goethe/core/internal'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson, jsonOf } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
-import { markName } from './output-mark.js'
-import { markedCopyOf, refuseSecondTransform, relayAdvice } from './relayed-event.js'
+import { markName, markOf, outputVersion } from './output-mark.js'
+import {
+  isChanged,
+  markedCopyOf,
+  relayAdvice,
+  wasTransformed,
+  withoutSecondTransform,
+} from './relayed-event.js'
 import { asRefusal, withAdvice } from './schema-error.js'
-import type { FormOf, StoredForm } from './stored-form.js'
-import { storedOutput } from './stored-output.js'
+import { type FormOf, type StoredForm, versionField } from './stored-form.js'
 import { unstoredEvent } from './unstored-event.js'
 
 /**
@@ -25,51 +36,62 @@ export function checkedNewEvent(
   const ofType = schemas.get(type ?? '')
   if (ofType === undefined) throw unknownTypeError(schemas, type)
   const { written, read } = ofType
-  const checked = checkedOwn(written, formOf, event as NewEvent, topic)
+  const given = event as NewEvent
+  const hasMark = Object(given.metadata)[markName] !== undefined
+  if (!hasMark && read === written) return checkedBy(written, formOf, given)
+  const id = time === undefined ? undefined : checkTime(time, undefined)
+  const copy = hasMark ? markedCopyOf(given, topic, id) : undefined
+  if (copy !== undefined) return checkedCopy(ofType, given, copy)
+  const guarded = hasMark ? withoutSecondTransform(formOf, relayAdvice) : formOf
+  let output: unknown
+  const checked = checkedBy(written, (data) => ((output = data.output), guarded(data)), given)
   // Readers get a prepared version, which the schema of the append has not checked. An upcast may need the topic,
   // which a caller that only asks for the tags leaves empty.
-  if (read !== written && topic !== '')
-    refuseUnreadable(read, checked, topic, time === undefined ? time : checkTime(time, undefined))
+  if (read === written || topic === '') return checked
+  const data = refuseUnreadable(read, checked, topic, id)
+  if (hasMark && isChanged(output, data)) {
+    throw new ArgumentError(
+      `Readers of '${type}' get the prepared version, so its upcast may convert this data a second time. ${relayAdvice}`,
+    )
+  }
   return checked
 }
 
-function checkedOwn(schema: EventSchema, formOf: FormOf, event: NewEvent, topic: string): NewEvent {
-  if (Object(event.metadata)[markName] === undefined) return checkedBy(schema, formOf, event)
-  const copy = markedCopyOf(event, topic)
-  if (copy === undefined) return checkedBy(schema, guarded(formOf), event)
+/** An event with a valid mark keeps its payload and its version. */
+function checkedCopy({ written, read }: TypeSchemas, event: NewEvent, copy: LogEvent): NewEvent {
+  const { version } = markOf(copy)!
+  const tagging = version > written.version ? read : written
   try {
-    const output = schema.outputOfCopy(copy)
-    return checkedBy(
-      schema,
-      (data) => storedOutput(data, true),
-      event,
-      () => output,
-    )
+    // An upcast may need the topic, as above.
+    if (copy.topic !== '') {
+      read.tryRead(copy, `The copy of an event '${event.type}'`)
+      read.assertCopyable(copy)
+    }
+    if (written.hasTags && !tagging.hasTags) {
+      throw new ArgumentError(
+        `A copy in version ${version} of '${event.type}' needs tags. Declare prepare(schema, upcast, { tags })`,
+      )
+    }
+    const schemaVersion = wasTransformed(copy) ? outputVersion(version) : versionField(version)
+    const tagged = withTags(plainEvent(event) ?? event, tagging.tagsOfCopy(copy))
+    return withOwnFields(tagged, { schemaVersion })
   } catch (error) {
     throw withAdvice(asRefusal(error), relayAdvice)
   }
 }
 
-function guarded(formOf: FormOf): FormOf {
-  return (data) => {
-    const form = formOf(data)
-    refuseSecondTransform(data)
-    return form
-  }
-}
-
-/** One such event would make each later fold or command on its topic throw. */
+/** One such event would make each later fold or command on its topic throw. Returns the data if it has tried a read. */
 export function refuseUnreadable(
   read: EventSchema,
   event: NewEvent,
   topic: string,
   id: bigint | undefined,
-): void {
-  if (!read.hasReadSteps) return
+): unknown {
+  if (!read.hasReadSteps) return undefined
   const subject = `In a trial read with the sequence 1, the data of an event '${event.type}'`
   try {
     // An upcast may copy the sequence into the data, so it must be one that a stored event can have.
-    read.tryRead(unstoredEvent(event, topic, 1, id), subject)
+    return read.tryRead(unstoredEvent(event, topic, 1, id), subject)
   } catch (error) {
     throw asRefusal(error)
   }
@@ -86,12 +108,7 @@ export function unknownTypeError(
 }
 
 /** Like `checkedNewEvent`, with the schema of one version. */
-export function checkedBy(
-  schema: EventSchema,
-  formOf: FormOf,
-  event: NewEvent,
-  outputOf = (input: unknown, subject: string): unknown => schema.validate(input, subject),
-): NewEvent {
+export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent): NewEvent {
   const { type } = event
   const subject = `The data of an event '${type}'`
   const given = plainEvent(event)
@@ -100,7 +117,7 @@ export function checkedBy(
   const [json, input] = storedData(given, subject)
   let data: unknown
   try {
-    data = outputOf(input, subject)
+    data = schema.validate(input, subject)
   } catch (error) {
     throw asRefusal(error)
   }
@@ -111,7 +128,7 @@ export function checkedBy(
     given: given.data,
     output: data,
     run: schema.run,
-    assertCheckable: (isOwnInput) => schema.assertCheckable(data, isOwnInput),
+    assertCheckable: (isOwnInput) => schema.assertCheckable(data, json, isOwnInput),
   })
   // The log checks `data`, but it gets only a payload if the schema changes something.
   if (form.json !== json) checkKeptInJson('data', given.data, type)
@@ -133,9 +150,7 @@ function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
 }
 
 /** The version and the mark are those of this append, also if the program copied the metadata of another event. */
-function withOwnFields(event: NewEvent, own: StoredForm['metadata']): NewEvent {
-  // Release 0.14 would take a copied `schemafields` for a note on this event.
-  const fields = { ...own, schemafields: undefined }
+function withOwnFields(event: NewEvent, fields: StoredForm['metadata']): NewEvent {
   const metadata = storedMetadata(event)
   const changes = Object.entries(fields).some(([name, value]) => {
     return value !== undefined || Object.hasOwn(metadata ?? {}, name)

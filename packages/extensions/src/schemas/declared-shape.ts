@@ -5,7 +5,7 @@
 import type { StandardJSONSchemaV1, StandardSchemaV1 } from '@standard-schema/spec'
 import { valueAt } from './data-fields.js'
 import { isPlain, kindOf } from './same-output.js'
-import type { Issue } from './verdict.js'
+import { type Issue, nameOf } from './verdict.js'
 
 /** The keywords of JSON Schema that describe fields and types. All others are rules. */
 interface Shape {
@@ -26,8 +26,11 @@ interface Shape {
 interface Place {
   readonly root: Shape
   readonly path: readonly string[]
-  readonly isInUnion?: true
+  /** Gets the values that the shape allows in its fields, by their names. */
+  readonly choices: Choices
 }
+
+type Choices = Map<string, { readonly allowed: readonly unknown[]; readonly value: unknown }>
 
 /** By default, zod and arktype throw for what JSON Schema cannot express. With these options, they leave it out. */
 const libraryOptions = { unrepresentable: 'any', fallback: ({ base }: { base: unknown }) => base }
@@ -37,15 +40,16 @@ const kindsBeyondJson = new Set(['Date', 'bigint', 'Map', 'Set', 'Uint8Array'])
 /** Returns nothing if the value has all fields and types that the schema declares. */
 export type ShapeTest = (value: unknown) => Issue[]
 
-export function shapeTestOf(schema: StandardSchemaV1, side: 'input' | 'output'): ShapeTest {
+export function shapeTestOf(schema: StandardSchemaV1): ShapeTest {
   let root: Shape | undefined
-  return (value) => misfitsOf(value, (root ??= shapeOf(schema, side)), { root, path: [] })
+  return (value) =>
+    misfitsOf(value, (root ??= shapeOf(schema)), { root, path: [], choices: new Map() })
 }
 
-function shapeOf(schema: StandardSchemaV1, side: 'input' | 'output'): Shape {
+function shapeOf(schema: StandardSchemaV1): Shape {
   const { jsonSchema } = schema['~standard'] as Partial<StandardJSONSchemaV1.Props>
   try {
-    return jsonSchema?.[side]({ target: 'draft-2020-12', libraryOptions }) ?? {}
+    return jsonSchema?.output({ target: 'draft-2020-12', libraryOptions }) ?? {}
   } catch {
     // The standard lets a library throw for a schema that it cannot convert.
     return {}
@@ -54,18 +58,18 @@ function shapeOf(schema: StandardSchemaV1, side: 'input' | 'output'): Shape {
 
 function misfitsOf(value: unknown, shape: Shape, place: Place): Issue[] {
   const { $ref, allOf, anyOf = shape.oneOf, required = [], prefixItems = [] } = shape
-  const { root, path, isInUnion } = place
+  const { root, path, choices } = place
   const kind = kindOf(value)
   const unless = (fits: boolean, message = 'the value is missing or has another type'): Issue[] =>
     fits ? [] : [{ message, path }]
   if ($ref) return misfitsOf(value, valueAt(root, $ref.split('/').slice(1)) ?? {}, place)
   if (allOf) return allOf.flatMap((part) => misfitsOf(value, part, place))
-  if (anyOf)
-    return unless(anyOf.some((part) => !misfitsOf(value, part, { ...place, isInUnion: true })[0]))
-  const values = 'const' in shape ? [shape.const] : shape.enum
-  // Such values may choose the member of a union. Elsewhere, they are a rule.
-  if (values)
-    return unless(values.some((one) => (isInUnion ? one === value : kindOf(one) === kind)))
+  if (anyOf) return unless(fitsUnion(value, anyOf, place))
+  const allowed = 'const' in shape ? [shape.const] : shape.enum
+  if (allowed) {
+    choices.set(nameOf(place), { allowed, value })
+    return unless(allowed.some((one) => kindOf(one) === kind))
+  }
   if (shape.type === undefined)
     return unless(kindsBeyondJson.has(kind), 'a broken rule hides what the schema returns here')
   const types = [shape.type].flat().map((type) => (type === 'integer' ? 'number' : type))
@@ -79,4 +83,27 @@ function misfitsOf(value: unknown, shape: Shape, place: Place): Issue[] {
     const inner = { ...place, path: [...path, key] }
     return misfitsOf(valueAt(value, [key]), named.get(key) ?? others, inner)
   })
+}
+
+/** A list of allowed values is a rule, unless it tells two members of the union apart. */
+function fitsUnion(value: unknown, shapes: readonly Shape[], place: Place): boolean {
+  const members = shapes.map((shape) => {
+    const choices: Choices = new Map()
+    return { choices, fits: misfitsOf(value, shape, { ...place, choices }).length === 0 }
+  })
+  // A union around this one needs the values of all members.
+  for (const [name, choice] of members.flatMap(({ choices }) => [...choices])) {
+    const allowed = [...(place.choices.get(name)?.allowed ?? []), ...choice.allowed]
+    place.choices.set(name, { ...choice, allowed })
+  }
+  const isRuledOut = (choices: Choices): boolean =>
+    [...choices].some(
+      ([name, { allowed, value: found }]) =>
+        name !== nameOf(place) &&
+        !allowed.includes(found) &&
+        members.some((other) =>
+          other.choices.get(name)?.allowed.every((one) => !allowed.includes(one)),
+        ),
+    )
+  return members.some(({ fits, choices }) => fits && !isRuledOut(choices))
 }

@@ -1,8 +1,9 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { dataOfJson } from './data-fields.js'
 import { type OldOutput, OutputCheck } from './output-check.js'
-import { type Fit, copyOf, differencesOf, fitOf } from './output-fit.js'
+import { copyOf, differencesOf, fitOf } from './output-fit.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
 import { type OutputMark, markOf, outputVersion } from './output-mark.js'
 import { refuseUnmasked } from './relayed-event.js'
@@ -210,34 +211,37 @@ export class EventSchema {
   }
 
   /** Throws ArgumentError if a read could not check this output of an append, or would change it. */
-  assertCheckable(value: unknown, isOwnInput: boolean): void {
-    if (this.#output !== undefined) this.#described(value, this.#output)
-    else if (!isOwnInput && !this.#isEarlier) this.#check.assertKept(value)
+  assertCheckable(value: unknown, inputJson: string, isOwnInput: boolean): void {
+    if (this.#output !== undefined) this.#assertDescribed(value, this.#output)
+    else if (!isOwnInput && !this.#isEarlier) this.#check.assertKept(value, dataOfJson(inputJson))
   }
 
-  /** Returns the data of an event with a valid mark in the present version. Throws unless it passes unchanged, apart from defaults. */
-  outputOfCopy(copy: LogEvent): unknown {
-    const [mark, subject] = [markOf(copy)!, `The copy of an event '${this.#type}'`]
-    if (mark.version > this.version) {
-      throw new ArgumentError(
-        `${subject} has version ${mark.version}, but appends have ${this.version}`,
-      )
+  /** Throws ArgumentError if the schema would strip or mask a part of an event with a valid mark, which a read has accepted. */
+  assertCopyable(copy: LogEvent): void {
+    const mark = markOf(copy)!
+    const earlier = this.#earlier?.[mark.version - 1]
+    const stored = outputOf(copy, mark, 'The copy')
+    const value = earlier ? stored : this.upcast(stored, mark.version, copy)
+    if (!earlier && this.#output !== undefined) this.#assertDescribed(value, this.#output)
+    const mayRefuse = earlier !== undefined || this.#output !== undefined
+    refuseUnmasked(copy, earlier ? runOf(earlier) : this.run, value, mayRefuse)
+  }
+
+  /** Returns the declared tags of an event with a valid mark. */
+  tagsOfCopy(copy: LogEvent): readonly string[] {
+    if (this.#tags === undefined) return []
+    try {
+      return this.tagsOf(this.tryRead(copy, 'The copy'))
+    } catch (error) {
+      // The version before a prepared one has no `output`, so it may be unable to check the data.
+      if (!(error instanceof SchemaError)) throw error
+      const mark = markOf(copy)!
+      return this.tagsOf(this.upcast(outputOf(copy, mark, 'The copy'), mark.version, copy))
     }
-    const value = this.upcast(outputOf(copy, mark, subject), mark.version, copy)
-    const fit =
-      this.#output === undefined ? fitOf(this.run, value) : this.#described(value, this.#output)
-    if ('issues' in fit) throw new SchemaError(subject, fit.issues)
-    const change = fit.differences.find(({ how }) => how !== 'added')
-    if (change !== undefined)
-      throw new ArgumentError(
-        `The schema of '${this.#type}' would change ${nameOf(change)} of a copy`,
-      )
-    if (this.#output !== undefined) refuseUnmasked(this.#type, this.run, value)
-    return fit.differences.length === 0 ? value : fit.output
   }
 
   /** Throws ArgumentError unless `output` only adds defaults to a value. */
-  #described(value: unknown, schema: StandardSchemaV1): Fit {
+  #assertDescribed(value: unknown, schema: StandardSchemaV1): void {
     const subject = `In a check with 'output', the data of an event '${this.#type}'`
     let output: unknown
     try {
@@ -245,9 +249,8 @@ export class EventSchema {
     } catch (error) {
       throw asRefusal(error)
     }
-    const differences = differencesOf(value, output)
-    const change = differences.find(({ how }) => how !== 'added')
-    if (change === undefined) return { output, differences }
+    const change = differencesOf(value, output).find(({ how }) => how !== 'added')
+    if (change === undefined) return
     throw new ArgumentError(
       change.how === 'lost'
         ? `'output' of '${this.#type}' must describe all fields of the data, but it drops ${nameOf(change)}`
@@ -321,14 +324,15 @@ export class EventSchema {
     const earlier = this.#earlier?.[Number(version) - 1]
     if (earlier === undefined) return this.validate(present(event.data), subject)
     const output = this.validate(event.data, subject, earlier)
-    const wasOwnInput = hasJson(output, event.data)
+    const wasOwnInput = hasJson(output, event.data) || isKeptBy(earlier, output)
     const value = present(output)
     return this.#checked({ value, subject, isUpcast, wasOwnInput }, mayWarn)
   }
 
   #checked(old: OldOutput, mayWarn: boolean): unknown {
     if (this.#output === undefined) return this.#check.checked(old, mayWarn)
-    return this.validate(old.value, old.subject, this.#output)
+    const output = this.validate(old.value, old.subject, this.#output)
+    return this.#check.described(old, runOf(this.#output), output, mayWarn)
   }
 
   /** The metadata may be a copy on new data, or the payload an output that a program has edited. Nothing tells which. */
@@ -337,7 +341,7 @@ export class EventSchema {
     if (hasJson(output, event.data)) return output
     const message =
       'its metadata comes from an event with a stored output, and the schema would change its data. ' +
-      "Append it through withSchemas, or without the copied 'schemaVersion'"
+      "If the data is an input, append it without the copied 'schemaVersion' and 'schemaoutput'"
     throw new SchemaError(subject, [{ message, path: [] }])
   }
 }
@@ -349,6 +353,16 @@ function versionOf(event: LogEvent, mark: OutputMark | undefined): unknown {
 function hasJson(output: unknown, json: unknown): boolean {
   try {
     return isSameOutput(encodeOutput(output).json, json)
+  } catch {
+    // The log could not store this output.
+    return false
+  }
+}
+
+function isKeptBy(schema: StandardSchemaV1, output: unknown): boolean {
+  try {
+    const fit = fitOf(runOf(schema), output)
+    return 'output' in fit && fit.differences.length === 0
   } catch {
     // The log could not store this output.
     return false

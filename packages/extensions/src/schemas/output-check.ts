@@ -8,9 +8,18 @@ import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { setFields } from './data-fields.js'
 import { type ShapeTest, shapeTestOf } from './declared-shape.js'
 import { type Form, declarationOf } from './output-declaration.js'
-import { type Difference, type Fit, copyOf, differencesOf, fitOf } from './output-fit.js'
+import {
+  type Difference,
+  type Fit,
+  type Result,
+  changesOfGiven,
+  copyOf,
+  differencesOf,
+  fitOf,
+  readAmong,
+} from './output-fit.js'
 import { SchemaError } from './schema-error.js'
-import { type Issue, type Run, nameOf, runOf } from './verdict.js'
+import { type Issue, type Run, fieldOf, nameOf, runOf } from './verdict.js'
 
 /** A stored output, or what upcasts have made of one. */
 export interface OldOutput {
@@ -33,27 +42,20 @@ const problems = {
 export class OutputCheck {
   readonly #type: string
   readonly #run: Run
-  readonly #inputMisfits: ShapeTest
   readonly #outputMisfits: ShapeTest
   readonly #declarationFor: (value: unknown) => string
 
   constructor(type: string, schema: StandardSchemaV1, form: Form) {
     this.#type = type
     this.#run = runOf(schema)
-    this.#inputMisfits = shapeTestOf(schema, 'input')
-    this.#outputMisfits = shapeTestOf(schema, 'output')
+    this.#outputMisfits = shapeTestOf(schema)
     this.#declarationFor = (value) => declarationOf(type, schema, form, value)
   }
 
-  /** Throws ArgumentError unless the schema gives a new output back. That may break a rule, as a default can. */
-  assertKept(value: unknown): void {
+  /** Throws ArgumentError unless the schema gives a new output back. */
+  assertKept(value: unknown, input: unknown): void {
     const fit = fitOf(this.#run, value)
-    const isKept =
-      'output' in fit
-        ? fit.differences.length === 0
-        : fit.issues.length > 0 &&
-          this.#inputMisfits(value).length + this.#outputMisfits(value).length === 0
-    if (isKept) return
+    if ('output' in fit && changesOfGiven(input, fit).length === 0) return
     throw new ArgumentError(
       `The schema of '${this.#type}' ${'output' in fit ? 'changes' : 'refuses'} its own output, so it cannot check ` +
         `the stored event. Declare what readers get. ${this.#declarationFor(value)}`,
@@ -63,25 +65,59 @@ export class OutputCheck {
   /** Returns the data for readers, or throws SchemaError. */
   checked(old: OldOutput, mayWarn: boolean): unknown {
     const fit = this.#fitOf(old)
-    if ('issues' in fit) {
-      const misfits = this.#outputMisfits(old.value)
-      if (fit.issues.length === 0) throw this.#error(old, [{ message: 'the schema throws for it' }])
-      if (misfits.length > 0) {
-        const named = new Set(fit.issues.map(nameOf))
-        throw this.#error(old, [...fit.issues, ...misfits.filter((one) => !named.has(nameOf(one)))])
-      }
-      // Any other output may always have broken the rule.
-      if (mayWarn && old.wasOwnInput) this.#warn(old, 'does not match its schema in', fit.issues)
-      return old.value
+    if ('output' in fit) return this.#ofResult(old, fit, mayWarn)
+    if (fit.issues.length === 0) throw this.#error(old, [{ message: 'the schema throws for it' }])
+    const misfits = fit.typed ? [] : this.#outputMisfits(old.value)
+    if (misfits.length > 0) {
+      const named = new Set(fit.issues.map(nameOf))
+      throw this.#error(old, [...fit.issues, ...misfits.filter((one) => !named.has(nameOf(one)))])
     }
-    if (fit.differences.length === 0) return old.value
-    const data = this.#completed(old, fit.output, fit.differences)
-    if (mayWarn && data !== old.value) {
-      const again = this.#fitOf(old)
-      const unstable = 'output' in again ? differencesOf(fit.output, again.output) : []
-      this.#warn(old, 'gets another default on each read in', unstable)
-    }
+    const data = fit.typed ? this.#ofResult(old, fit.typed, mayWarn) : old.value
+    // Any other output may always have broken the rule.
+    if (mayWarn && old.wasOwnInput) this.#warn(old, 'does not match its schema in', fit.issues)
     return data
+  }
+
+  /** Returns what an `output` has made of the data, unless that lacks a field which this schema knows. */
+  described(old: OldOutput, run: Run, output: unknown, mayWarn: boolean): unknown {
+    let differences: Difference[]
+    let known: Difference[]
+    try {
+      differences = differencesOf(old.value, output)
+      known = knownLosses(run, old.value, differences)
+    } catch {
+      // An upcast has returned what the log could not store.
+      return output
+    }
+    if (known.length > 0) return this.#ofOtherMember(old, differences, known, mayWarn)
+    if (mayWarn && !old.isUpcast) this.#warnOfLosses(old, differences)
+    return output
+  }
+
+  #ofResult(old: OldOutput, { output, differences }: Result, mayWarn: boolean): unknown {
+    if (differences.length === 0) return old.value
+    const data = this.#completed(old, output, differences)
+    if (data === old.value) return data
+    const known = knownLosses(this.#run, old.value, differences)
+    if (known.length > 0) return this.#ofOtherMember(old, differences, known, mayWarn)
+    if (!mayWarn) return data
+    if (data === output) this.#warnOfLosses(old, differences)
+    const again = this.#fitOf(old)
+    const unstable = 'output' in again ? differencesOf(output, again.output) : []
+    this.#warn(old, 'gets another default on each read in', unstable)
+    return data
+  }
+
+  /** After a stricter rule, a later member of a union may match. Its defaults and types are not those of this event. */
+  #ofOtherMember(
+    old: OldOutput,
+    differences: readonly Difference[],
+    known: readonly Difference[],
+    mayWarn: boolean,
+  ): unknown {
+    if (differences.some(({ how }) => how !== 'lost')) throw this.#errorOf(old, differences)
+    if (mayWarn) this.#warn(old, 'does not match its schema in', known)
+    return old.value
   }
 
   #fitOf(old: OldOutput): Fit {
@@ -98,13 +134,16 @@ export class OutputCheck {
     // No transform has changed this data yet, so the schema may convert it.
     if (old.wasOwnInput && !old.isUpcast && !has('changed') && !has('emptied')) return output
     // A new field may come from a value that was transformed twice, and a lost one may have been renamed.
-    const isDoubtful = (has('added') && has('changed')) || (has('lost') && !old.wasOwnInput)
-    if (isDoubtful || has('retyped') || has('emptied')) {
-      const issues = differences.map(({ how, path }) => ({ message: problems[how], path }))
-      throw this.#error(old, issues)
-    }
+    const mayBeRenamed = has('lost') && !old.wasOwnInput && (has('added') || !old.isUpcast)
+    const isDoubtful = (has('added') && has('changed')) || mayBeRenamed
+    if (isDoubtful || has('retyped') || has('emptied')) throw this.#errorOf(old, differences)
     const places = differences.filter(({ how }) => how === 'added')
     return places.length === 0 ? old.value : setFields(copyOf(old.value), [{ name: '', places }])
+  }
+
+  #errorOf(old: OldOutput, differences: readonly Difference[]): SchemaError {
+    const issues = differences.map(({ how, path }) => ({ message: problems[how], path }))
+    return this.#error(old, issues)
   }
 
   #error(old: OldOutput, issues: readonly Issue[]): SchemaError {
@@ -112,15 +151,34 @@ export class OutputCheck {
     return new SchemaError(old.subject, issues, advice)
   }
 
-  #warn(old: OldOutput, problem: string, [first]: readonly Pick<Issue, 'path'>[]): void {
-    if (first === undefined) return
-    const text = `${problem} ${nameOf(first)}`
-    warn(
-      'GOETHE_SCHEMA_MISMATCH',
-      `${old.subject} ${text}. ${adviceFor(old)}. If readers may get such data, declare an 'output' that accepts it.`,
-      { scope: this, subject: text.replaceAll(/\.\d+/g, '') },
-    )
+  #warnOfLosses(old: OldOutput, differences: readonly Difference[]): void {
+    const advice =
+      'If the field has been renamed, or to remove it without this warning, add an upcast'
+    const lost = differences.filter(({ how }) => how === 'lost')
+    for (const one of lost) this.#warn(old, 'is read without its stored field', [one], advice)
   }
+
+  #warn(
+    old: OldOutput,
+    problem: string,
+    [first]: readonly Pick<Issue, 'path'>[],
+    advice = `${adviceFor(old)}. If readers may get such data, declare an 'output' that accepts it`,
+  ): void {
+    if (first === undefined) return
+    warn('GOETHE_SCHEMA_MISMATCH', `${old.subject} ${problem} ${nameOf(first)}. ${advice}.`, {
+      scope: this,
+      subject: `${problem} ${fieldOf(first)}`,
+    })
+  }
+}
+
+/** The fields that a schema reads, but leaves out. */
+function knownLosses(run: Run, value: unknown, differences: readonly Difference[]): Difference[] {
+  return readAmong(
+    run,
+    value,
+    differences.filter(({ how }) => how === 'lost'),
+  )
 }
 
 function adviceFor({ isUpcast }: OldOutput): string {

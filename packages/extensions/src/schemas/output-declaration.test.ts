@@ -22,7 +22,8 @@ const outputOf = (name: string) => ({
   byName: { [name]: 1 },
   limit: Infinity,
   mean: Number.NaN,
-  ...(name === 'Lotte' && { age: 19 }),
+  low: -Infinity,
+  unset: undefined,
 })
 
 test.each<[string, SchemaDefinition]>([
@@ -53,6 +54,31 @@ test('a declaration shows no key of a record', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   const checked = withSchemas(log, { Rated: z.record(z.string(), z.string().transform(Number)) })
   await expect(checked.append('a', { type: 'Rated', data: { Werther: '1' } })).rejects.toThrow(
-    /Rated: \{ schema, output: z.any\(\) \}$/,
+    /Rated: \{ schema, output: z.record\(z.string\(\), z.number\(\)\) \}$/,
   )
+})
+
+const item = z.object({ sku: z.string() })
+const counted = item.extend({ copies: z.number().default(1) })
+
+test.each<[(inner: z.ZodObject) => z.ZodRawShape, object]>([
+  [(inner) => inner.shape, { sku: 'a' }],
+  [(inner) => ({ Item: inner }), { Item: { sku: 'a' } }],
+  [(inner) => ({ items: z.array(inner) }), { items: [{ sku: 'a' }] }],
+  [(inner) => ({ items: z.record(z.string(), inner) }), { items: { werther: { sku: 'a' } } }],
+  [
+    (inner) => ({ items: z.array(inner).transform((list) => new Set(list)) }),
+    { items: [{ sku: 'a' }] },
+  ],
+])('a declaration refuses a field that only the schema has gained (%#)', async (shapeOf, rest) => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const schemaOf = (inner: z.ZodObject) =>
+    z.object({ size: z.string().transform(Number), ...shapeOf(inner) })
+  const append = (A: SchemaDefinition) =>
+    withSchemas(log, { A }).append('a', { type: 'A', data: { size: '1', ...rest } })
+  const refusal = await append(schemaOf(item)).then(String, String)
+  expect(refusal).not.toContain('werther')
+  const output = runInThisContext(`(z) => ${/output: (.*) \}$/.exec(refusal)![1]}`)(z) as z.ZodType
+  await append({ schema: schemaOf(item), output })
+  await expect(append({ schema: schemaOf(counted), output })).rejects.toThrow('copies')
 })

@@ -32,7 +32,7 @@ export function markOf(event: LogEvent): OutputMark | undefined {
 }
 
 /** FNV-1a over the units of UTF-16. It notices mistakes, and is no signature. */
-function checksumOf(type: string, json: string): string {
+export function checksumOf(type: string, json: string): string {
   const text = `${type}:${json}`
   let hash = 0x811c9dc5
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)

@@ -38,8 +38,11 @@ test.each([true, false])('each call stores a copy unchanged, with exact: %s', as
   )
 })
 
-test.each([true, false])("a copy needs the schema's 'output', with exact: %s", async (exact) => {
-  await expect(logOf(inCents, exact).append('b', copy)).rejects.toThrow(bothWays)
+test('a copy without its schemaVersion is never transformed again', async () => {
+  const metadata = { ...copy.metadata, schemaVersion: undefined }
+  for (const Paid of [described, inCents]) await logOf(Paid).append('b', { ...copy, metadata })
+  const events = await logOf(described).read('b').toArray()
+  expect(events.map(({ data }) => data)).toEqual([{ amount: 500 }, { amount: 500 }])
 })
 
 test('both ways in the refusal work', async () => {
@@ -67,7 +70,7 @@ test('a copy bypasses nothing that the schema removes or refuses', async () => {
   const limited = whole.extend({ cents: z.number().max(100) })
   const priced = masked.extend({ cents: inCents.shape.amount })
   for (const schema of [masked, priced])
-    await expect(relay({ schema, output: whole })).rejects.toThrow('would change data.card')
+    await expect(relay({ schema, output: whole })).rejects.toThrow(/would change data.(card|cents)/)
   const fewer = whole.omit({ card: true })
   for (const schema of [masked, limited, fewer, fewer.strict()]) {
     for (const Paid of [schema, { schema: whole, output: schema }])
@@ -76,15 +79,84 @@ test('a copy bypasses nothing that the schema removes or refuses', async () => {
   expect(await plain.topics()).toEqual(['a', 'b'])
 })
 
-test('a copy of an earlier version is upcast once, and one of a later version is refused', async () => {
-  const log = logOf(versions(inCents).next(inOutput, ({ amount }) => ({ amount: amount * 10 })))
-  await log.append('b', copy)
-  const { data, payload, metadata } = (await log.seek('b', 'start'))!
-  expect(data).toEqual({ amount: 5000 })
-  await expect(logOf(described).append('c', { type: 'Paid', payload, metadata })).rejects.toThrow(
-    'has version 2',
-  )
+async function copyOf(Paid: SchemaDefinition, data: unknown): Promise<typeof copy> {
+  await logOf(Paid).append('source', { type: 'Paid', data })
+  const { payload, metadata } = (await plain.seek('source', 'end', { nearest: 'previous' }))!
+  return { type: 'Paid', payload, metadata: metadata! }
+}
+
+test.each([inOutput, inCents])(
+  'a copy is refused if its new schema hashes a field (%#)',
+  async (base) => {
+    const output = inOutput.extend({ card: z.string() })
+    const event = await copyOf(
+      { schema: base.extend({ card: z.string() }), output },
+      { amount: 5, card: '4111' },
+    )
+    const schema = base.extend({ card: z.string().transform((card) => `#${card}`) })
+    await expect(logOf({ schema, output }).append('b', event)).rejects.toThrow(
+      'would change data.card',
+    )
+  },
+)
+
+const mask = z.any().transform(() => '*')
+
+test.each<[z.ZodType, unknown]>([
+  [z.array(mask), ['4111']],
+  [z.record(z.string(), mask), { card: '4111' }],
+  [z.object({ card: mask.default('*') }), { card: '4111' }],
+  [z.object({ amount: inCents.shape.amount }), { amount: 0, card: '4111' }],
+])(
+  "a copy is refused if its new schema strips or masks a part, whatever 'output' allows (%#)",
+  async (schema, data) => {
+    const event = await copyOf(z.any(), data)
+    await expect(logOf({ schema, output: z.any() }).append('b', event)).rejects.toThrow(bothWays)
+  },
+)
+
+test.each([inOutput, inOutput.loose(), inCents])(
+  'a copy keeps its time stamp, whether or not the clock moves (%#)',
+  async (base) => {
+    let now = 1
+    const schema = (base as z.ZodObject).transform((data) => ({ ...data, at: now }))
+    const Paid = { schema, output: inOutput.extend({ at: z.number() }) }
+    const event = await copyOf(Paid, { amount: 5 })
+    for (now of [1, 2]) await logOf(Paid).append('b', event)
+    const events = await logOf(Paid).read('b').toArray()
+    expect(events.map(({ data }) => data)).toMatchObject([{ at: 1 }, { at: 1 }])
+  },
+)
+
+test('a copy keeps its version, and one of an unknown version is refused', async () => {
+  const next = inOutput.extend({ no: z.number() })
+  const all = versions(inCents).next(next, ({ amount }, { sequence }) => ({
+    amount: amount * 10,
+    no: sequence,
+  }))
+  const log = logOf({ ...all, tags: (data: any) => [`sum:${data.amount}`] })
+  await log.append('b', [copy, copy])
+  const events = await log.read('b').toArray()
+  expect(
+    events.map(({ data, tags, payload, metadata }) => [data, tags, payload, metadata]),
+  ).toEqual([1, 2].map((no) => [{ amount: 5000, no }, ['sum:5000'], copy.payload, copy.metadata]))
+  const later = await copyOf(all, { amount: 1, no: 1 })
+  await expect(logOf(described).append('c', later)).rejects.toThrow('version 2 (number) is unknown')
 })
+
+test.each([z.number(), z.coerce.bigint()])(
+  'data that a prepared version has converted is not converted again (%#)',
+  async (amount) => {
+    const schema = z.object({ amount })
+    const upcast = (data: any) => ({ amount: data.amount + data.amount })
+    const log = logOf(versions(schema).prepare(schema, upcast))
+    const event = await copyOf(schema, { amount: 5 })
+    const converted = { type: 'Paid', data: { amount: 10 }, metadata: event.metadata }
+    await expect(log.append('b', converted)).rejects.toThrow(bothWays)
+    await log.append('b', event)
+    expect(Number(((await log.seek('b', 'start'))!.data as any).amount)).toBe(10)
+  },
+)
 
 const currency = z.string().default('EUR')
 

@@ -2,6 +2,7 @@
 import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { markName } from './output-mark.js'
+import { noteName } from './output-note.js'
 import { isSameOutput } from './same-output.js'
 import { withDefaults } from './stored-defaults.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
@@ -14,6 +15,7 @@ export function storedInput(data: CheckedData): StoredForm {
     metadata: {
       schemaVersion: versionField(data.version),
       [markName]: undefined,
+      [noteName]: undefined,
     },
   }
 }

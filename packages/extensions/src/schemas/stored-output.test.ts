@@ -5,7 +5,7 @@ import { MemoryLevel } from 'memory-level'
 import { beforeEach, expect, test } from 'vitest'
 import { z } from 'zod'
 import { cloudEventOf, newEventOf } from '../cloudevents/log-event.js'
-import { markText } from './output-mark.js'
+import { checksumOf, markText } from './output-mark.js'
 import { SchemaError } from './schema-error.js'
 import { withSchemas } from './with-schemas.js'
 
@@ -97,9 +97,17 @@ test('the stored mark keeps its form', async () => {
   expect((await last()).metadata).toMatchInlineSnapshot(`
     {
       "schemaVersion": "1 (output)",
+      "schemafields": "0:=,29443628",
       "schemaoutput": "1:168b0fd3:{"at":"Date"}",
     }
   `)
+})
+
+test('the note has the form that release 0.14 reads', async () => {
+  const note = z.string().optional()
+  const A = z.object({ n: z.number(), note }).transform((data) => ({ ...data, twice: data.n * 2 }))
+  await withSchemas(stored, { A }).append('a', { type: 'A', data: { n: 1 } })
+  expect((await last()).metadata!['schemafields']).toBe(`0:${checksumOf('absent', 'data.note')},+`)
 })
 
 test('a large Map of dates needs only a short mark', async () => {

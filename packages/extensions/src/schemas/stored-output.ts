@@ -1,11 +1,13 @@
 /** By default, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
 import { ArgumentError } from '@goethe/core'
-import { dataOfJson } from './data-fields.js'
+import { watch } from './absent-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { encodeOutput } from './output-json.js'
 import { markName, markText, outputVersion } from './output-mark.js'
+import { type Trial, noteName, noteText } from './output-note.js'
 import { isSameOutput } from './same-output.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
+import type { Verdict } from './verdict.js'
 
 declare class TextEncoder {
   encode(text: string): Uint8Array
@@ -14,8 +16,8 @@ declare class TextEncoder {
 /** The metadata of an event holds 64 KiB, and the program needs some of that. */
 const kindsBytesMax = 48 * 1024
 
-/** Throws ArgumentError for an output that readers could not get back. The JSON of a copy was no input. */
-export function storedOutput(data: CheckedData, isCopy = false): StoredForm {
+/** Throws ArgumentError for an output that readers could not get back. */
+export function storedOutput(data: CheckedData): StoredForm {
   const { type, version } = data
   if (hasLongNumber(data.json)) {
     throw new ArgumentError(
@@ -24,12 +26,14 @@ export function storedOutput(data: CheckedData, isCopy = false): StoredForm {
   }
   if (/null|\{\}/.test(data.json)) refuseLostValues(data)
   const { json, kinds } = encoded(data)
-  const isOwnInput = (json === data.json && !isCopy) || givesOutput(data, json)
+  const trial = trialOf(data, json)
+  const { isOwnInput } = trial
   data.assertCheckable(isOwnInput)
   const metadata = {
     // Earlier releases know no mark, and would transform the output again.
     schemaVersion: isOwnInput ? versionField(version) : outputVersion(version),
     [markName]: markText(type, json, { version, kinds }),
+    [noteName]: noteText(data, trial),
   }
   return { json, metadata }
 }
@@ -78,7 +82,10 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
   return { json, kinds }
 }
 
-function givesOutput({ run, output }: CheckedData, json: string): boolean {
-  const verdict = run(dataOfJson(json))
-  return 'output' in verdict && isSameOutput(output, verdict.output)
+function trialOf(data: CheckedData, json: string): Trial {
+  let verdict: Verdict = { issues: [] }
+  const watched = watch(json, (input) => (verdict = data.run(input)))
+  const isOwnInput =
+    json === data.json || ('output' in verdict && isSameOutput(data.output, verdict.output))
+  return { ...watched, verdict, isOwnInput }
 }

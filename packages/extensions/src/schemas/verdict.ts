@@ -5,7 +5,13 @@ import { isPromise } from '@goethe/core/internal'
 export type Issue = StandardSchemaV1.Issue
 
 /** A schema whose transform throws has neither an output nor an issue. */
-export type Verdict = { readonly output: unknown } | { readonly issues: readonly Issue[] }
+export type Verdict =
+  | { readonly output: unknown }
+  | {
+      readonly issues: readonly Issue[]
+      /** valibot has an output too if only rules are broken, and it has skipped no transform. */
+      readonly typed?: { readonly output: unknown }
+    }
 
 export type Run = (data: unknown) => Verdict
 
@@ -13,9 +19,12 @@ export function runOf(schema: StandardSchemaV1): Run {
   return (data) => {
     try {
       const result = schema['~standard'].validate(data)
-      // The issues and paths of arktype are subclasses of Array, which `map` cannot construct.
-      if (!isPromise(result))
-        return result.issues ? { issues: [...result.issues] } : { output: result.value }
+      if (!isPromise(result)) {
+        if (!result.issues) return { output: result.value }
+        const { typed, value } = result as { typed?: unknown; value?: unknown }
+        // The issues and paths of arktype are subclasses of Array, which `map` cannot construct.
+        return { issues: [...result.issues], ...(typed === true && { typed: { output: value } }) }
+      }
       // zod answers with a promise if a transform throws. Unhandled, it would end the program.
       result.catch(() => undefined)
     } catch {
@@ -30,8 +39,16 @@ export function outputIn(verdict: Verdict): unknown {
   return 'output' in verdict ? verdict.output : undefined
 }
 
+export function pathOf({ path = [] }: Pick<Issue, 'path'>): string[] {
+  return Array.from(path, (part) => String(typeof part === 'object' ? part.key : part))
+}
+
 /** The name of the field of an issue, such as `data.items.0.price`. */
-export function nameOf({ path = [] }: Pick<Issue, 'path'>): string {
-  const keys = Array.from(path, (part) => String(typeof part === 'object' ? part.key : part))
-  return ['data', ...keys].join('.')
+export function nameOf(issue: Pick<Issue, 'path'>): string {
+  return ['data', ...pathOf(issue)].join('.')
+}
+
+/** The same for all members of a list, such as `data.items[].price`. */
+export function fieldOf(issue: Pick<Issue, 'path'>): string {
+  return nameOf(issue).replaceAll(/\.\d+(?=\.|$)/g, '[]')
 }

@@ -98,6 +98,7 @@ describe('an append', () => {
     const [read] = await stored.read('*', { match: { tags: ['order:17'] } }).toArray()
     expect(read?.metadata).toEqual({
       user: 'lotte',
+      schemafields: '0:',
       schemaoutput: expect.any(String),
     })
   })
