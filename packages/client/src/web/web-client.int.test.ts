@@ -64,6 +64,23 @@ test('a poll of a cursor is a takeover and a page, with or without events', asyn
   }
 })
 
+test('reads go on without the checks that a server of release 0.14 refuses', async () => {
+  let refusals = 0
+  const own = client({
+    async fetch(url, init) {
+      const response = await fetch(String(url).replace(/refuseGaps|checkCursor/, 'later-$&'), init)
+      if (response.ok) return response
+      refusals++
+      return new Response((await response.text()).replace('later-', ''), response)
+    },
+  })
+  await log.append('orders', ['a', 'b'])
+  expect(await own.read('*', { follow: true, limit: 2 }).toArray()).toHaveLength(2)
+  expect(await own.read('orders').toArray()).toHaveLength(2)
+  expect(await own.cursor('orders', 'mailer').read().toArray()).toHaveLength(2)
+  expect(refusals).toBe(1)
+})
+
 describe('appends', () => {
   test('of one turn go in one request, and each caller gets its own receipt', async () => {
     const send = vi.fn<typeof fetch>(fetch)
