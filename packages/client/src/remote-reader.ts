@@ -24,8 +24,12 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
       if (events !== undefined) return events
       // A read that a trim has overtaken begins again with a new source.
       const unused = [source]
-      const open = (): Promise<ReadSource> => Promise.resolve(unused.pop() ?? this.#open())
-      return await new Reader<Event>(open, this.#bounds).toArray(drain)
+      const reader = new Reader<Event>(
+        ({ hasEventOf }) =>
+          Promise.resolve(Object.assign(unused.pop() ?? this.#open(), { hasEventOf })),
+        this.#bounds,
+      )
+      return await reader.toArray(drain)
     } finally {
       this.mayBeTorn ||= source.mayBeTorn
       this.#loading.delete(source)

@@ -3,6 +3,7 @@ import type { LogEvent } from '../src/contract/api/log-event.js'
 import { decide } from '../src/contract/decide/decide.js'
 import { manualClock } from '../src/testing.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
+import { overtakenReadTests } from './overtaken-reads.js'
 import { wholeReaderTests } from './whole-readers.js'
 import { blindCommandTests } from './blind-commands.js'
 import { foldTests } from './fold.js'
@@ -32,6 +33,7 @@ export function decideTests(suite: Suite): void {
   foldTests(suite)
   blindCommandTests(suite)
   wholeReaderTests(suite)
+  overtakenReadTests(suite)
   group('decide', () => {
     test('it folds the events that match, and appends what the callback returns', async ({
       log,

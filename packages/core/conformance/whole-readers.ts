@@ -195,13 +195,10 @@ export function wholeReaderTests({ group, test }: Suite): void {
       const title = `a loop gets all events or rejects if a trim before ${before} overtakes it`
       test(title, { cost: 'long' }, async ({ log }) => {
         for (let count = 0; count < 30; count++) await log.append('sales', Array(100).fill('sold'))
-        // Under a prefix, only a later event of the topic shows the loss.
-        const loops = Object.entries(selectors)
-          .filter(([name]) => name !== 'a prefix' || before !== 'end')
-          .map(([name, select]) => ({
-            name,
-            events: log.read(select('sales'))[Symbol.asyncIterator](),
-          }))
+        const loops = Object.entries(selectors).map(([name, select]) => ({
+          name,
+          events: log.read(select('sales'))[Symbol.asyncIterator](),
+        }))
         for (const { events } of loops) await events.next()
         await log.trim('sales', { before })
         for (const { name, events } of loops) {
@@ -211,25 +208,20 @@ export function wholeReaderTests({ group, test }: Suite): void {
       })
     }
 
-    // A server's follower could fetch between the steps of the deletion.
-    test(
-      'a follower goes on beside earlier trims, redactions and a deletion',
-      { needs: ['inProcess'] },
-      async ({ log }) => {
-        await log.append('sales-notes', 'first')
-        for (let count = 0; count < 12; count++) await log.append('sales', Array(100).fill('sold'))
-        await log.append('sales-old', ['gone', { payload: 'kept', tags: ['secret'] }])
-        await log.trim('sales-old', { before: 2 })
-        const events = log.read({ prefix: 'sales' }, { follow: true })[Symbol.asyncIterator]()
-        await events.next()
-        await log.redact('sales-old', { match: { tags: ['secret'] }, reason: 'test' })
-        await log.setRetention('sales-old', { count: 10 })
-        await log.append('sales-new', 'deleted')
-        await log.deleteTopic('sales-new')
-        await log.append('sales-notes', 'last')
-        assertEqual(await salesBeforeNote(events), 1200)
-      },
-    )
+    test('a follower goes on beside earlier trims, redactions and a deletion', async ({ log }) => {
+      await log.append('sales-notes', 'first')
+      for (let count = 0; count < 12; count++) await log.append('sales', Array(100).fill('sold'))
+      await log.append('sales-old', ['gone', { payload: 'kept', tags: ['secret'] }])
+      await log.trim('sales-old', { before: 2 })
+      const events = log.read({ prefix: 'sales' }, { follow: true })[Symbol.asyncIterator]()
+      await events.next()
+      await log.redact('sales-old', { match: { tags: ['secret'] }, reason: 'test' })
+      await log.setRetention('sales-old', { count: 10 })
+      await log.append('sales-new', 'deleted')
+      await log.deleteTopic('sales-new')
+      await log.append('sales-notes', 'last')
+      assertEqual(await salesBeforeNote(events), 1200)
+    })
 
     test('a follower that keeps up goes on beside trims', async ({ log }) => {
       await log.append('sales', ['gone', 'first'])

@@ -275,9 +275,9 @@ export class WebClient implements BasicLogApi {
   ): DisposableReader<EventOf<Shape>> {
     this.#assertOpen()
     const { bounds, follow, ...checked } = checkRead(topics, options, this.#clock)
-    const { match, to, limit } = bounds
+    const { match, to, limit, refusesGaps } = bounds
     const period = exactPeriod(options, this.#clock)
-    const request = { ...checked, match, to, period, limit, signal: options.signal }
+    const request = { ...checked, match, to, period, limit, refusesGaps, signal: options.signal }
     const { selector, from, consistency, signal } = request
     const time = from.type === 'id' ? from.time : undefined
     const open =
@@ -289,7 +289,7 @@ export class WebClient implements BasicLogApi {
           }
     const openChecked = async () =>
       withoutGaps(await open(), (trimmedAfter) => lostTopic(this, topics, { trimmedAfter }))
-    return new WebReader<EventOf<Shape>>(bounds.refusesGaps ? openChecked : open, signal, !follow)
+    return new WebReader<EventOf<Shape>>(refusesGaps ? openChecked : open, signal, !follow)
   }
 
   seek(

@@ -87,3 +87,6 @@ export const expiredEventsMax = 5000
 
 /** A periodic run of retention redacts for this long, so that the trims of the next run do not wait. That run goes on. */
 export const expiryRunMs = 30_000
+
+/** A read remembers so many trimmed spans of each topic. The last one then grows, so that a stalled read needs little memory. */
+export const trimmedSpansMax = 100

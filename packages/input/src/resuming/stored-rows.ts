@@ -189,7 +189,13 @@ export class StoredRows {
 
   async *#read(period: ReadOptions): AsyncGenerator<LogEvent[]> {
     const { topic, last } = this.#stored
-    const options: ReadOptions = { consistency: 'linearizable', expired: true, ...period }
+    // The import's own appends can make retention trim the topic. A period goes on then, too.
+    const options: ReadOptions = {
+      consistency: 'linearizable',
+      expired: true,
+      skipTrimmed: true,
+      ...period,
+    }
     for await (const events of this.#log.read(topic, options).batches())
       yield events.filter(({ id }) => id > this.#afterId && id <= last.id)
   }

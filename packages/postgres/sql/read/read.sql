@@ -7,8 +7,9 @@
 -- page ends with the event that reaches `bytes_max`. `removal` is the number of the log's last
 -- removal. A reader passes it to its later pages, and `is_torn` then tells whether a removal has
 -- taken events that the reader has not reached. A reader that must get all events also passes
--- `checked`: the `removal` of its last page, and the id up to which it has got them. If a later
--- trim has gone beyond that id, `is_torn` is 'lost:' and the topic.
+-- `checked`: the `removal` of its last page, and the id up to which it has got them. Trims then
+-- tear nothing. Instead, `is_torn` ends with a JSON array of the later trims that reach into the
+-- rest of the read, each with its topic, its first id and its last id.
 --
 -- The order of time is that of the ids, unless the topics have events out of order. So the first
 -- page of a read by time is an ordinary request, with the two places of its `period`. Only if the
@@ -82,18 +83,25 @@ begin
         where removed.number > asked.removal
           and removed.removed_id > asked.after
           and goethe.has_topic(s, removed.topic)
+          -- The last removal is no trim, or a trim has reached into the read.
+          and (removed.number is distinct from removed.trims[array_length(removed.trims, 1)][1]
+            or (asked.checked is null and exists (
+              select
+              from generate_subscripts(removed.trims, 1) i
+              where removed.trims[i][1] > asked.removal and removed.trims[i][2] <= asked.through)))
         limit 1);
     end if;
     if asked.checked[1] < removal::bigint then
       s := jsonb_populate_record(null::goethe.search, asked.search);
-      is_torn := coalesce((
-        select 'lost:' || removed.topic
-        from goethe.removals removed
+      is_torn := nullif(concat(is_torn, (
+        select jsonb_agg(
+          array[removed.topic, removed.trims[i][2]::text, removed.trims[i][3]::text] order by i)
+        from goethe.removals removed, generate_subscripts(removed.trims, 1) i
         where removed.number > asked.checked[1]
-          and removed.last_trim > asked.checked[1]
           and removed.removed_id > asked.checked[2]
           and goethe.has_topic(s, removed.topic)
-        limit 1), is_torn);
+          and removed.trims[i][1] > asked.checked[1]
+          and removed.trims[i][2] <= asked.through)), '');
     end if;
     return next;
   end loop;

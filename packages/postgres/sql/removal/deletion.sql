@@ -114,6 +114,7 @@ begin
   end_id := case when erasure.is_whole then erasure.through_id else step.end_id end;
   perform goethe.drop_prevented(t, end_id, coalesce(prevented, '{}') || '{"keepsRecurring":true}');
   perform goethe.remove_events(t, end_id, now);
+  perform goethe.forget_trimmed_ids(of_topic);
   if erasure.is_whole then
     perform goethe.drop_topic(of_topic, now);
     if is_caller then perform goethe.delete_waiting(of_topic); end if;
@@ -222,6 +223,7 @@ declare
 begin
   perform goethe.remove_events(
     t, least(end_id, (goethe.topic_end(of_topic, goethe.last_id())).id - 1), now);
+  perform goethe.forget_trimmed_ids(of_topic);
   if not ends_events then return; end if;
   if goethe.has_many_producers(of_topic, now) then
     perform goethe.forget_producers(of_topic, now + 1);

@@ -20,10 +20,32 @@ language plpgsql as $$
 declare
   next bigint := goethe.next_removal(now);
 begin
-  insert into goethe.removals (topic, number, last_trim, removed_id)
-  values (of_topic, next, next, through)
+  insert into goethe.removals (topic, number, removed_id)
+  values (of_topic, next, through)
   on conflict (topic) do update
-  set number = next, last_trim = next, removed_id = through, is_deleted = false;
+  set number = next, removed_id = through, is_deleted = false;
+end $$;
+
+-- Call this after `note_trim`. It adds a row to `trims` with the trim's number, and its first and
+-- last id. Beyond 32 rows, it joins the oldest two.
+create function goethe.note_trimmed_ids(of_topic text, first_id bigint) returns void
+language plpgsql as $$
+begin
+  update goethe.removals
+  set trims = case
+      when array_length(trims, 1) >= 32
+        then array[[trims[2][1], trims[1][2], trims[2][3]]] || trims[3:]
+      else trims
+    end || array[[number, first_id, removed_id]]
+  where topic = of_topic;
+end $$;
+
+-- The steps of a deletion call this, so that they stop no read.
+create function goethe.forget_trimmed_ids(of_topic text) returns void language plpgsql as $$
+begin
+  update goethe.removals
+  set trims = null
+  where topic = of_topic and trims is not null;
 end $$;
 
 create function goethe.note_redaction(topics text[], now bigint) returns void language plpgsql as $$
@@ -44,7 +66,7 @@ begin
   update goethe.removals
   set number = goethe.next_removal(now),
     redaction = 0,
-    last_trim = null,
+    trims = null,
     is_deleted = true,
     deleted_id = case when not starts_with(topic, '.stream/') then removed_id end,
     deleted_at_id = goethe.last_id()

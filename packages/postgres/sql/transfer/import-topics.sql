@@ -89,6 +89,7 @@ begin
     where topic = theirs.topic;
     if theirs.trimmed_id > own.trimmed_id then
       perform goethe.note_trim(theirs.topic, theirs.trimmed_id, goethe.now(request));
+      perform goethe.note_trimmed_ids(theirs.topic, theirs.trimmed_id);
     end if;
   end loop;
   return to_jsonb(theirs.topic);

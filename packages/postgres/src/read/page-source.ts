@@ -16,6 +16,7 @@ import {
   type RangeSource,
   EventList,
   LiveEnd,
+  TrimmedSpans,
   abortedError,
   isGoetheError,
   missedByRead,
@@ -53,8 +54,10 @@ export interface SourceOptions {
   readonly period?: Places | undefined
   /** See `PageRequest`. */
   readonly expired?: boolean | undefined
-  /** See `CheckedRead`. */
-  readonly watchesTrims?: boolean | undefined
+  /** See `ReaderBounds`. */
+  readonly refusesGaps?: boolean | undefined
+  /** See `OpenSource`. */
+  readonly hasEventOf?: ((topic: string) => boolean) | undefined
   /** Called with whether the first page was the whole read. */
   readonly onFirstPage?: ((isWhole: boolean) => void) | undefined
   /** Called for each page, with the number of the log's last removal. */
@@ -77,6 +80,9 @@ export class PageSource implements RangeSource<EventList> {
   #removal: string | undefined
   /** The watcher moves `#after` without a look at trims, so the next page asks from here. */
   #checked: PageRequest['checked']
+  #trimmed: TrimmedSpans | undefined
+  /** Set once the source has returned all events before one that it has missed. */
+  #lostTopic: string | undefined
   #hasPage = false
   #erasures = 0
   #isAtEnd = false
@@ -114,6 +120,7 @@ export class PageSource implements RangeSource<EventList> {
     else this.#after = id - 1n
     this.#checked &&= { ...this.#checked, after: this.#after }
     this.#erasures = this.#context.erasures.count
+    this.#lostTopic = undefined
     this.#isAtEnd = false
     this.#left = this.#options.limit
   }
@@ -122,6 +129,7 @@ export class PageSource implements RangeSource<EventList> {
     const { follow, backwards } = this.#options
     for (;;) {
       if (!this.#mayGoOn()) return undefined
+      if (this.#lostTopic !== undefined) throw missedByRead(this.#lostTopic)
       if (this.#isAtEnd) {
         if (this.isTorn) await this.#findFirstKept()
         if (!follow || this.#isComplete || this.#after >= this.#through) return undefined
@@ -196,8 +204,9 @@ export class PageSource implements RangeSource<EventList> {
   }
 
   /** Moves behind a page, and returns its events for the reader. */
-  #take({ events, isFull, through, removal, isTorn, isByTime, lostTopic }: Page): LogEvent[] {
-    if (lostTopic !== undefined) throw missedByRead(lostTopic)
+  #take(page: Page): LogEvent[] {
+    const { events, isFull, through, removal, isTorn, isByTime } = page
+    const loss = this.#lossIn(page)
     const { backwards, follow, period, onFirstPage } = this.#options
     if (isByTime) this.#timeOrder ??= new TimeOrder(period!, through, backwards)
     if (this.#removal === undefined && !follow) {
@@ -217,8 +226,20 @@ export class PageSource implements RangeSource<EventList> {
     this.#left -= reached.length
     const mayMiss = this.#awaitedSequence === undefined && this.#after < this.#through
     this.#checked =
-      this.#options.watchesTrims && mayMiss ? { removal, after: this.#after } : undefined
-    return reached
+      this.#options.refusesGaps && mayMiss ? { removal, after: this.#after } : undefined
+    if (loss === undefined) return reached
+    this.#lostTopic = loss.topic
+    return reached.filter(({ id }) => id < loss.id)
+  }
+
+  /** The first event that a trim has taken from a page. */
+  #lossIn({ events, isFull, through, trims }: Page): { topic: string; id: bigint } | undefined {
+    for (const trim of trims) (this.#trimmed ??= new TrimmedSpans()).add(trim.topic, trim)
+    if (this.#trimmed === undefined || this.#checked === undefined) return undefined
+    const firstId = this.#checked.after + 1n
+    this.#trimmed.pass(firstId)
+    const lastId = isFull ? events.at(-1)!.id : through
+    return this.#trimmed.firstLoss(firstId, lastId, this.#options.hasEventOf)
   }
 
   #skipEarly(events: LogEvent[]): LogEvent[] {

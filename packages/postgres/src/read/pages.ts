@@ -3,6 +3,7 @@ import {
   type Clock,
   type LogEvent,
   type Places,
+  type TrimmedSpan,
   higher,
   isGoetheError,
   nextTurn,
@@ -24,7 +25,7 @@ export interface PageRequest {
   readonly backwards: boolean
   /** The `removal` of the reader's first page. */
   readonly removal?: string | undefined
-  /** Asks for `lostTopic`: the `removal` of the last page, and the id up to which the reader has got all events. */
+  /** Asks for `trims`: the `removal` of the last page, and the id up to which the reader has got all events. */
   readonly checked?: { readonly removal: string; readonly after: bigint } | undefined
   /** True if the page must not miss a pending event. */
   readonly isFirst?: boolean | undefined
@@ -49,8 +50,8 @@ export interface Page {
   /** See `read` in read.sql. */
   readonly removal: string
   readonly isTorn: boolean
-  /** A topic from which a trim has removed events behind the request's `checked`. */
-  readonly lostTopic: string | undefined
+  /** What trims have removed since the request's `checked`. */
+  readonly trims: readonly (TrimmedSpan & { readonly topic: string })[]
 }
 
 interface QueuedRead {
@@ -66,7 +67,7 @@ const selection = '*, is_torn as torn from goethe.read($1)'
 export const noPlaces: Places = { low: 0n, high: 0n }
 
 const timePrefix = 'time:'
-const lostPrefix = 'lost:'
+const tornPrefix = 'yes'
 
 export class Pages {
   readonly #database: Database
@@ -163,6 +164,8 @@ function pageOf({ countMax }: PageRequest, row: Row): Page {
   const events = eventsOf(row['lines']!, row['payloads']!)
   const bytes = Number(row['bytes'] ?? 0)
   const through = row['through']!
+  const torn = row['torn'] ?? ''
+  const isTorn = torn.startsWith(tornPrefix)
   const isByTime = through.startsWith(timePrefix)
   return {
     events,
@@ -171,9 +174,17 @@ function pageOf({ countMax }: PageRequest, row: Row): Page {
     through: BigInt(isByTime ? through.slice(timePrefix.length) : through),
     isByTime,
     removal: row['removal']!,
-    isTorn: row['torn'] !== null,
-    lostTopic: row['torn']?.startsWith(lostPrefix)
-      ? row['torn'].slice(lostPrefix.length)
-      : undefined,
+    isTorn,
+    trims: trimsOf(isTorn ? torn.slice(tornPrefix.length) : torn),
   }
+}
+
+function trimsOf(json: string): Page['trims'] {
+  if (json === '') return []
+  const rows = JSON.parse(json) as [topic: string, firstId: string, lastId: string][]
+  return rows.map(([topic, first, last]) => ({
+    topic,
+    firstId: BigInt(first),
+    lastId: BigInt(last),
+  }))
 }

@@ -16,7 +16,13 @@ export async function checkErasedLetters(
 ): Promise<void> {
   const letters = forbiddenLetters(grants, 'admin', prefix)
   if (letters === undefined) return
-  const options = { deadLetters: true, expired: true, consistency: 'linearizable' } as const
+  // The redaction cannot touch a letter that is trimmed meanwhile.
+  const options = {
+    deadLetters: true,
+    expired: true,
+    skipTrimmed: true,
+    consistency: 'linearizable',
+  } as const
   for await (const event of log.read({ prefix: letters }, options)) {
     const owners = [event.topic, originOf(event)?.topic ?? event.topic]
     if (event.redacted || owners.some((topic) => allows(grants, 'admin', topic))) continue

@@ -69,7 +69,8 @@ async function readPage(
   context.admission.request(identity)
   const topics = notEmpty(readTopicsFromMessage(read.topics), 'Which topics to read')
   const options = readOptions(read, signal)
-  const reader = log.read(topics, { ...options, follow: false })
+  // If a trim overtakes the page, the caller asks again with Read.
+  const reader = log.read(topics, { ...options, follow: false, skipTrimmed: false })
   const ranges: BlockRange[] = []
   // Only the events of one topic, in their order, have the shorter form.
   const mayLoad = request.load && typeof topics === 'string' && topics !== '*' && !read.reverse

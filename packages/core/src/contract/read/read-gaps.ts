@@ -1,13 +1,15 @@
 /**
  * Stops a read that a trim has overtaken. Its first position selects the nearest event, so only later trims count.
  *
- * - With each further fetch, the engine asks whether such a trim has removed an event that the read has not reached. That
- *   covers the topics of which the read has had no event, and those that have none left. A read of a prefix without
- *   `follow` does not ask, because it could never end beside a queue that is trimmed steadily.
+ * - The engine notes which ids such trims remove (`trimmed-spans.ts`). The read returns the events before the first of
+ *   them, and rejects only if it must go on. So a trim beyond its `to`, its `limit` or its end does not count.
  * - The reader compares the sequences of each topic, which have no gaps. That also covers the time between two requests
  *   of a client, and a server or a schema of release 0.14.
  *
- * The deletion of a topic stops no read, unless the read meets the trim with which it begins.
+ * Without `follow`, `toArray` counts only the topics of which it has events, and then reads again. Other topics look
+ * as if the trim had come first. Otherwise it would never end beside a queue that is trimmed steadily.
+ *
+ * The engine does not note the trim with which the deletion of a topic begins, so only the sequences can show it.
  */
 import type { LogEvent } from '../api/log-event.js'
 import { GoetheError, isGoetheError } from '../errors.js'

@@ -1,51 +1,60 @@
-/** Tells the sources of reads which trims have overtaken them; see read-gaps.ts in the contract. */
+/** Tells the sources of reads what trims remove while they run; see read-gaps.ts in the contract. */
+import { type TrimmedSpan, TrimmedSpans } from '../../contract/read/trimmed-spans.js'
+import { type TopicFilter, matches } from './recent.js'
 
 export interface TrimWatch {
-  /** False if the source's scans keep their events through a trim, unless they say `mayTear`. */
-  readonly tearsAnyScan: boolean
-  /** One of the topics from which a trim during the read has removed an event with this id or a higher one. */
-  lostTopic(firstId: bigint): string | undefined
-  /** Says that no later question concerns a lower id. */
-  pass?(firstId: bigint): void
-  close?(): void
+  readonly spans: TrimmedSpans
+  close(): void
 }
 
 export class TrimWatches {
-  readonly #listeners = new Set<(topic: string, throughId: bigint) => void>()
+  /** The watches by their topic, so that many readers of other topics cost a trim nothing. Those of several have ''. */
+  readonly #watches = new Map<string, Map<TrimmedSpans, TopicFilter>>()
+  readonly #announced = new Map<string, { throughId: bigint; spans: readonly TrimmedSpan[] }>()
 
-  /** `throughId` is 0n for a deletion, which makes the topic's earlier trims irrelevant. */
-  note(topic: string, throughId: bigint): void {
-    for (const listener of this.#listeners) listener(topic, throughId)
+  watch(filter: TopicFilter): TrimWatch {
+    const spans = new TrimmedSpans()
+    const key = typeof filter === 'string' ? filter : ''
+    const watches = this.#watches.get(key) ?? new Map<TrimmedSpans, TopicFilter>()
+    this.#watches.set(key, watches.set(spans, filter))
+    const close = (): void => {
+      if (watches.delete(spans) && watches.size === 0) this.#watches.delete(key)
+    }
+    return { spans, close }
   }
 
-  ofSeveral(matches: (topic: string) => boolean): TrimWatch {
-    const trimmedIds = new Map<string, bigint>()
-    let lowestId = 1n
-    const listener = (topic: string, throughId: bigint): void => {
-      if (throughId < lowestId) trimmedIds.delete(topic)
-      else if (matches(topic)) trimmedIds.set(topic, throughId)
-    }
-    this.#listeners.add(listener)
-    return {
-      tearsAnyScan: true,
-      lostTopic(firstId) {
-        for (const [topic, id] of trimmedIds) if (id >= firstId) return topic
-        return undefined
-      },
-      pass(firstId) {
-        if (firstId > lowestId) lowestId = firstId
-        for (const [topic, id] of trimmedIds) if (id < firstId) trimmedIds.delete(topic)
-      },
-      close: () => void this.#listeners.delete(listener),
+  /** Tells which blocks the next write of a topic's record trims. The trim of a deletion names none. */
+  announce(topic: string, throughId: bigint, spans: readonly TrimmedSpan[]): void {
+    this.#announced.set(topic, { throughId, spans })
+  }
+
+  /**
+   * Call it for each written record of a topic. Nobody announces the trims of an import or of a cluster's leader, so
+   * `findFirstId` must then return the lowest id that the write is known to remove, if there is one.
+   */
+  noteRecord(topic: string, throughId: bigint, findFirstId: () => bigint | undefined): void {
+    const announced = this.#announced.get(topic)
+    let removed = announced?.throughId === throughId ? announced.spans : undefined
+    if (removed !== undefined) this.#announced.delete(topic)
+    for (const spans of this.#spansOf(topic)) {
+      if (removed === undefined) {
+        const firstId = findFirstId()
+        removed = firstId === undefined ? [] : [{ firstId, lastId: throughId }]
+      }
+      for (const { firstId, lastId } of removed)
+        spans.add(topic, { firstId, lastId: lastId < throughId ? lastId : throughId })
     }
   }
-}
 
-/** The state of one topic tells of its trims, so that many such readers cost a trim nothing. */
-export function watchOfTopic(topic: string, trimmedId: () => bigint): TrimWatch {
-  const earlierId = trimmedId()
-  return {
-    tearsAnyScan: false,
-    lostTopic: (firstId) => (trimmedId() > earlierId && trimmedId() >= firstId ? topic : undefined),
+  /** A deletion makes the topic's earlier trims irrelevant. */
+  noteDeletion(topic: string): void {
+    this.#announced.delete(topic)
+    for (const spans of this.#spansOf(topic)) spans.forget(topic)
+  }
+
+  *#spansOf(topic: string): Generator<TrimmedSpans> {
+    for (const key of [topic, ''])
+      for (const [spans, filter] of this.#watches.get(key) ?? [])
+        if (matches(filter, topic)) yield spans
   }
 }

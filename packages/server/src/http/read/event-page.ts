@@ -4,6 +4,7 @@ import { type LogEvent, type ReadTopics, isGoetheError } from '@goethe/core'
 import {
   type OrderedReadOptions,
   isBefore,
+  isMissedByRead,
   isPeriod,
   logOrderKey,
   textOfPeriodEvent,
@@ -95,7 +96,9 @@ async function* pageText(
     }
   } catch (error) {
     // The page ends before the damage, and the request for the next one gets the error.
-    if (count === 0 || !isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    const endsAtDamage = count > 0 && isGoetheError(error, 'GOETHE_CORRUPT')
+    // A full page has missed nothing.
+    if (!endsAtDamage && !(count === limit && isMissedByRead(error))) throw error
     hasMore = true
   }
   context.metrics.read('http', count, bytes)

@@ -60,7 +60,7 @@ async function tryToDelete(
   if (copies) await dropPrevented(context, topic, lastId, 'edit', isPlain)
 
   const keptId = expected === undefined ? undefined : lastId
-  const order = { topic, throughId: lastId, effect: 'edit', mayGoOn } as const
+  const order = { topic, throughId: lastId, effect: 'edit', mayGoOn, isOfDeletion: true } as const
   const trim = keptId === undefined ? order : { ...order, throughId: lastId - 1n }
   if ((await context.trims.run(trim)).status === 'stopped') return false
   if (!ifUnused) await removeWaitingOf(context, topic)
