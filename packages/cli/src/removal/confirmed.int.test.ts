@@ -43,6 +43,23 @@ test.for([
   expect([code, await textsOf(topic)]).toEqual([0, ['b', 'c']])
 })
 
+test('a trim by time stops if it could not remove the confirmed dead letters', async () => {
+  const append = () =>
+    log.append('jobs', { payload: 'bad', time: new Date(Date.now() - 7_200_000) })
+  await append()
+  for await (const { nack } of log.consumer('jobs', 'w', { hold: false })) {
+    await nack({ permanent: true })
+    break
+  }
+  await log.cursor('jobs', 'w').delete()
+  const line = `trim jobs --before ${new Date().toISOString()}`
+  const { code, stderr } = await goethe(line, append)
+  expect(stderr).toMatch(/1 event of jobs and 1 dead letter.*Nothing was removed/s)
+  expect([code, await textsOf('jobs')]).toEqual([1, ['bad', 'bad']])
+  expect((await goethe(line, async () => undefined)).code).toBe(0)
+  expect((await textsOf('jobs/dead-letters')).join()).not.toContain('bad')
+})
+
 test('an expiry leaves a topic that was created meanwhile', async () => {
   await log.append('session-1', 'old')
   await log.cursor('session-1', 'audit').seek('end')
