@@ -53,8 +53,8 @@ function guardedCursor(
       return cursor().begin(from)
     },
     async commit(event) {
-      // The call that began the session was checked.
-      if ((opened ?? options)?.session === undefined) await check('move')
+      // A session proves nothing, because the seek of a worker begins one too.
+      await check('move')
       return cursor().commit(event)
     },
     async seek(to: CursorStart) {
