@@ -10,6 +10,8 @@ export function managedCursorTests(suite: Suite): void {
   suite.group('a consumer with the name of a managed cursor', () => cases(suite))
 }
 
+const anew = { inheritProgress: false }
+
 function cases({ test }: Suite): void {
   const cursors = [
     ['flows', 'keeper'],
@@ -25,18 +27,19 @@ function cases({ test }: Suite): void {
       await log.cursor('paid', 'projection-a%3Ab', { hold: 'bounded' }).seek({ after: lastId })
       await log.reportProjection('paid', 'a:b', { version: 1, state: 'ok' })
       const warnings: string[] = []
-      const options = { hold: true, onWarning: (text: string) => void warnings.push(text) }
-      assertEqual(await drain(log, ['flows', 'paid'], name, options), ['one', 'two'])
+      const onWarning = (text: string): void => void warnings.push(text)
+      const options = { hold: true, onWarning, ...(name === 'flows-router' && anew) }
+      assertEqual(await drain(log, ['flows', 'paid'], name, options), ['', 'one', 'two'])
       assertEqual((await log.cursor(topic, name).position()) !== undefined, true)
       assertEqual(warnings, [])
     })
   }
 
   test('passes nothing on to the first executor of a journal', async ({ log }) => {
-    await log.append('flows', 'one')
+    await log.append('flows', [{ type: 'Created' }, 'one'])
     await drain(log, ['flows', 'paid'], 'executor')
     await log.cursor('flows', 'keeper', { hold: true }).seek('start')
-    assertEqual(await drain(log, 'flows', 'executor'), ['one'])
+    assertEqual(await drain(log, 'flows', 'executor'), ['', 'one'])
   })
 
   test('cannot move or release the keeper of a journal', async ({ log }) => {
@@ -46,6 +49,37 @@ function cases({ test }: Suite): void {
       assertEqual(isGoetheError(error, 'GOETHE_CONFLICT'), true)
     }
     assertEqual((await log.trim('flows', { before: 'end' })).heldBy, 'keeper')
+  })
+
+  test('cannot release the keeper after a sweep has removed the first events', async ({ log }) => {
+    await log.append('flows', { type: 'Swept', tags: ['journal:swept'], data: { keepMs: 0 } })
+    await log.cursor('flows', 'keeper', { hold: true }).seek('start')
+    const error = await log.setHold('flows', 'keeper', false).catch((thrown: unknown) => thrown)
+    assertEqual(isGoetheError(error, 'GOETHE_CONFLICT'), true)
+  })
+
+  test('continues beside its own keeper, which it may release', async ({ log }) => {
+    await log.append('a', { type: 'Created', payload: 'old' })
+    await log.cursor('a', 'keeper', { hold: true }).seek('start')
+    await log.append('b', 'new')
+    for (const name of ['executor', 'sweeper']) {
+      await drain(log, 'a', name)
+      assertEqual(await drain(log, ['a', 'b'], name), ['new'])
+    }
+    assertEqual(await log.setHold('a', 'keeper', false), true)
+  })
+
+  test('must say whether a cursor that may be a router is its own', async ({ log }) => {
+    await addJournal(log)
+    await log.append('a', 'old')
+    await drain(log, 'a', 'flows-router', { hold: true })
+    await log.append('b', 'new')
+    const error = await drain(log, ['a', 'b'], 'flows-router').catch((thrown: unknown) => thrown)
+    assertEqual(
+      isGoetheError(error, 'GOETHE_CONFLICT') && error.message.includes('inheritProgress: true'),
+      true,
+    )
+    assertEqual(await drain(log, ['a', 'b'], 'flows-router', { inheritProgress: true }), ['new'])
   })
 
   for (const name of ['keeper', 'executor', 'flows-router', 'projection-own']) {
@@ -61,7 +95,7 @@ function cases({ test }: Suite): void {
 
 /** Creates the cursors of a journal, as its first worker does. */
 async function addJournal(log: EventLogApi): Promise<void> {
-  await log.append('flows', 'one')
+  await log.append('flows', [{ type: 'Created' }, 'one'])
   await log.cursor('flows', 'keeper', { hold: true }).seek('start')
   await drain(log, 'flows', 'executor', { hold: false })
 }

@@ -22,6 +22,7 @@ beforeAll(async () => {
   await log.reportProjection('sales', 'sums', { version: 1, state: 'ok', instance })
   await log.cursor('sales', 'projection-sums', { hold: 'bounded' }).seek('start')
   await log.cursor('sales', 'keeper', { hold: true }).seek('start')
+  await log.cursor('sales', 'executor').seek('start')
 })
 afterAll(() => server[Symbol.asyncDispose]())
 
@@ -46,6 +47,8 @@ test.for([
 
 test.for([
   'seek sales end -c keeper',
+  'seek sales end -c executor',
+  'pause sales keeper',
   'seek sales end -c projection-other',
   'seek sales end -c mail-router',
   'seek parcels start -c workflows-router',
@@ -64,6 +67,7 @@ test.for([
   ['POST', 'workflows/cursors/keeper/begin', { from: 'end' }, 409],
   ['POST', 'workflows/cursors/keeper/begin', { hold: false }, 409],
   ['POST', 'workflows/cursors/keeper/commit', { id: '1', sequence: 1 }, 409],
+  ['POST', 'sales/cursors/keeper/begin', {}, 200],
   ['POST', 'workflows/cursors/keeper/pause', {}, 409],
   ['POST', 'workflows/consumers/keeper/take?hold=false', {}, 409],
   ['DELETE', 'workflows/cursors/executor', undefined, 409],
@@ -75,6 +79,16 @@ test.for([
   ['POST', 'sales/cursors/projection-sums/seek?boundedHold=true', { to: 'start' }, 200],
 ] as const)('%s %s with %j gets the status %i', async ([method, path, body, status]) => {
   expect((await server.send(method, `/v1/topics/${path}`, body)).status).toBe(status)
+})
+
+test('a commit in the session of a worker does not move the keeper', async () => {
+  await using log = connect(address)
+  const path = '/v1/topics/workflows/cursors/keeper'
+  const sought = await server.send('POST', `${path}/seek`, { to: 'start', hold: true })
+  const { session } = sought.json
+  const { id, sequence } = (await log.describe('workflows')).last
+  const body = { id: String(id), sequence, session }
+  expect((await server.send('POST', `${path}/commit`, body)).status).toBe(409)
 })
 
 test('gRPC refuses the same changes', async () => {

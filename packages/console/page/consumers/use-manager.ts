@@ -5,9 +5,11 @@ import {
   mayBeManaged,
 } from '@goethe/core/internal'
 import { useAnswer } from '../parts/use-answer.js'
+import type { EventPage } from '../server/answers.js'
 import { type CursorName, cursorsPathOf, keyOf, loadCursors, maySee } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
 import { type RequestOptions, call } from '../server/request.js'
+import { may } from '../server/rights.js'
 
 type Projections = Awaited<ReturnType<CursorCatalog['projections']>>
 
@@ -29,5 +31,19 @@ function catalogOf(options: RequestOptions): CursorCatalog {
     projections: async () =>
       (await call<{ projections: Projections }>(pathOf(['v1', 'projections']), options))
         .projections,
+    read: (topics, { match, limit }) => ({
+      async toArray() {
+        const topic = [topics].flat()[0] as string
+        if (!may('read', topic)) return []
+        const query = { match: JSON.stringify(match), limit }
+        const path = pathOf(['v1', 'topics', topic, 'events'], query)
+        const { events } = await call<EventPage>(path, options)
+        return events.map(({ type, tags = [], payload, payloadBase64 }) => ({
+          type,
+          tags,
+          payload: payload ?? payloadBase64 ?? '',
+        }))
+      },
+    }),
   }
 }

@@ -181,9 +181,16 @@ declare
   c goethe.cursors := goethe.cursor_of(request);
   inherits boolean := jsonb_exists(request, 'inherits')
     or (jsonb_exists(request, 'inheritsIfNew') and coalesce(c.updated_at, 0) = 0);
+  asks boolean := jsonb_exists(request, 'inherits');
+  source goethe.cursors;
+  numbers bigint[] := '{}';
 begin
-  return array(
-    select other.number
+  -- A router never asks to inherit.
+  if not asks and goethe.may_be_router(request->>'topics', request->>'consumer') then
+    return numbers;
+  end if;
+  for source in
+    select other.*
     from goethe.namesakes(request->>'topics', request->>'consumer') other
     where not goethe.has_inherited(c, other)
       and not goethe.is_managed(other.topics, other.consumer)
@@ -192,7 +199,18 @@ begin
         or case
           when c.updated_at > 0 then goethe.has_inherited(other, c)
           else jsonb_exists(other.sources, request->>'topics')
-        end));
+        end)
+  loop
+    -- To inherit from a router would skip jobs, and to pass over the program's own cursor would
+    -- repeat them.
+    if not asks and goethe.may_be_router(source.topics, source.consumer) then
+      raise exception 'The cursor ''%'' of ''%'' may be a router of workflows',
+        source.consumer, source.topics
+        using errcode = 'GT007';
+    end if;
+    numbers := numbers || source.number;
+  end loop;
+  return numbers;
 end $$;
 
 create function goethe.have_workers(numbers bigint[]) returns boolean language plpgsql stable as $$

@@ -1,20 +1,40 @@
 -- Recognizes the cursors of journals and projections. They have nothing to do with a program's
 -- consumer of the same name, so neither inherits from the other; see managed-records.ts in core.
 
-create function goethe.has_keeper(topic text) returns boolean language plpgsql stable as $$
+-- See journal-marks.ts in core.
+create function goethe.is_journal(of_topic text) returns boolean language plpgsql stable as $$
+declare
+  first_mark bigint;
 begin
-  return exists (
-    select
-    from goethe.cursor_named(topic || ':keeper')
-    where hold and updated_at > 0 and team is null);
+  if goethe.is_several(of_topic)
+    or not exists (select from goethe.cursor_named(of_topic || ':keeper') where hold)
+  then
+    return false;
+  end if;
+  select min(e.id) into first_mark
+  from goethe.tags t join goethe.stored_events e using (id)
+  where t.tag = 'journal:swept' and e.topic = of_topic and e.type = 'Swept';
+  return coalesce(
+    (select e.payload = '' and e.tags = '{}'
+      from goethe.stored_events e
+      where e.topic = of_topic
+        and e.type = 'Created'
+        and e.id <= coalesce(first_mark, goethe.last_id())
+      order by e.id
+      limit 1),
+    first_mark is not null);
 end $$;
 
-create function goethe.is_journal(topic text) returns boolean language plpgsql stable as $$
+-- A journal does not store which topics it watches, so a program's own cursor can look the same.
+create function goethe.may_be_router(of_topics text, of_consumer text) returns boolean
+language plpgsql stable as $$
 begin
-  return goethe.has_keeper(topic)
-    and exists (select from goethe.cursor_named(topic || ':executor'));
+  if of_consumer not like '_%-router' or goethe.is_several(of_topics) then return false; end if;
+  perform from goethe.cursor_named(of_topics || ':' || of_consumer) where hold and updated_at > 0;
+  return found and goethe.is_journal(left(of_consumer, -length('-router')));
 end $$;
 
+-- Routers do not count, because nothing proves them.
 create function goethe.is_managed(of_topics text, of_consumer text) returns boolean
 language plpgsql stable as $$
 begin
@@ -27,13 +47,8 @@ begin
         replace(p.names, ':', '%3A'), '{"name"%3A' || to_json(substr(of_consumer, 12))::text);
     if found then return true; end if;
   end if;
-  if goethe.is_several(of_topics) then return false; end if;
-  -- The first worker of a journal has yet to create this cursor.
-  if of_consumer in ('executor', 'sweeper') then return goethe.has_keeper(of_topics); end if;
-  if of_consumer in ('keeper', 'quiet-keeper') then return goethe.is_journal(of_topics); end if;
-  if of_consumer not like '_%-router' then return false; end if;
-  return exists (select from goethe.cursor_named(of_topics || ':' || of_consumer) where hold)
-    and goethe.is_journal(left(of_consumer, -length('-router')));
+  if of_consumer not in ('executor', 'sweeper', 'keeper', 'quiet-keeper') then return false; end if;
+  return goethe.is_journal(of_topics);
 end $$;
 
 -- Fails if the request is for the keeper of a journal. A consumer would move it, and its option

@@ -30,6 +30,11 @@ const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][
   ['GT004', 'GOETHE_INVALID_ARGUMENT', "Pass within() an open transaction in the log's database"],
   ['GT005', 'GOETHE_LIMIT', 'Put several events into one call, or use several transactions'],
   ['GT006', 'GOETHE_CONFLICT', 'Keep its hold, and give your consumer another name'],
+  [
+    'GT007',
+    'GOETHE_CONFLICT',
+    'If it is your own, pass inheritProgress: true. Otherwise, give your consumer another name',
+  ],
   ['GT010', 'GOETHE_IMPORT_INCOMPLETE', 'Wait for its end, or import the same export again'],
   ['GT011', 'GOETHE_NOT_EMPTY', 'Run one import at a time'],
   ['GT012', 'GOETHE_CORRUPT', 'Use a complete, intact backup'],

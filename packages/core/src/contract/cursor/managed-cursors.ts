@@ -4,8 +4,11 @@
  */
 import type { CursorDescription, CursorOptions } from '../api/cursor-api.js'
 import type { ProjectionDescription } from '../api/projection-api.js'
+import type { EventQuery, ReadTopics } from '../api/read-api.js'
 import { checkCursorTopics, isOverSeveral } from '../arguments/cursor-topics.js'
 import { ArgumentError, GoetheError, isGoetheError } from '../errors.js'
+import { literally } from '../read/star-topics.js'
+import { type MarkEvent, isJournalMark, journalMarks } from './journal-marks.js'
 import { holdOfProjection, journalConsumers, journalKeepers } from './place-markers.js'
 
 type CursorName = Pick<CursorDescription, 'topic' | 'consumer'>
@@ -16,6 +19,10 @@ export interface CursorCatalog {
     topic: string
   }): Promise<readonly Pick<CursorDescription, 'topic' | 'consumer' | 'hold'>[]>
   projections(): Promise<readonly Pick<ProjectionDescription, 'name' | 'topics' | 'isRunning'>[]>
+  read(
+    topics: ReadTopics,
+    options: { match: EventQuery; limit: number },
+  ): { toArray(): Promise<readonly MarkEvent[]> }
 }
 
 export type CursorChange = 'move' | 'pause' | 'release' | 'delete'
@@ -84,6 +91,13 @@ export function keeperInUse(journal: string): GoetheError {
   )
 }
 
+export function routerInUse(topic: string, consumer: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `The cursor '${consumer}' of '${topic}' may be a router of workflows. If it is your own, pass inheritProgress: true. Otherwise, give your consumer another name`,
+  )
+}
+
 async function projectionOf(
   log: CursorCatalog,
   { topic, consumer }: CursorName,
@@ -122,10 +136,8 @@ async function journalOf(
   const isKeeper = journalKeepers.includes(consumer)
   if (!isRouter && !isKeeper && !journalConsumers.includes(consumer)) return undefined
   const journal = routed ?? topic
-  if (isRouter && !(await cursorsIn(log, topic)).get(consumer)?.hold) return undefined
-  // Every worker of workflows creates these two cursors in its journal.
-  const own = await cursorsIn(log, journal)
-  if (!own.get('keeper')?.hold || !own.has('executor')) return undefined
+  if (!(await isJournal(log, journal).catch(unlessHidden))) return undefined
+  if (isRouter && !(await hasHold(log, topic, consumer).catch(unlessHidden))) return undefined
   const runs = `the runs in '${journal}'`
   const toEnd = 'To end a run, cancel it.'
   if (isKeeper) {
@@ -144,17 +156,20 @@ async function journalOf(
   }
 }
 
-/** The cursors of exactly this topic, by name. Workflows have no cursor over several topics. */
-async function cursorsIn(
-  log: CursorCatalog,
-  topic: string,
-): Promise<ReadonlyMap<string, Pick<CursorDescription, 'hold'>>> {
-  try {
-    const all = isOverSeveral(topic) ? [] : await log.cursors({ topic })
-    return new Map(all.filter((one) => one.topic === topic).map((one) => [one.consumer, one]))
-  } catch (error) {
-    // The name of another consumer may end like that of a router, and begin with anything.
-    if (isGoetheError(error, 'GOETHE_FORBIDDEN') || error instanceof ArgumentError) return new Map()
-    throw error
-  }
+async function isJournal(log: CursorCatalog, topic: string): Promise<boolean> {
+  if (!(await hasHold(log, topic, 'keeper'))) return false
+  const [first] = await log.read(literally(topic), { match: journalMarks, limit: 1 }).toArray()
+  return isJournalMark(first)
+}
+
+/** Workflows have no cursor over several topics. */
+async function hasHold(log: CursorCatalog, topic: string, consumer: string): Promise<boolean> {
+  const all = isOverSeveral(topic) ? [] : await log.cursors({ topic })
+  return all.some((one) => one.topic === topic && one.consumer === consumer && one.hold)
+}
+
+/** The name of another consumer may end like that of a router, and begin with anything. */
+function unlessHidden(error: unknown): false {
+  if (isGoetheError(error, 'GOETHE_FORBIDDEN') || error instanceof ArgumentError) return false
+  throw error
 }

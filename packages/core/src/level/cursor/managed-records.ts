@@ -3,6 +3,8 @@
  * name, so neither inherits from the other. managed-cursors.sql does the same.
  */
 import { allTopics, isOverSeveral } from '../../contract/arguments/cursor-topics.js'
+import { checkQuery } from '../../contract/arguments/event-query.js'
+import { isJournalMark, journalMarks } from '../../contract/cursor/journal-marks.js'
 import { journalOfRouter, keeperInUse } from '../../contract/cursor/managed-cursors.js'
 import {
   holdOfProjection,
@@ -16,9 +18,9 @@ import type { CursorContext } from './cursor-context.js'
 import { hasHadWorkers } from './held-queries.js'
 import { hasNoPosition } from './same-name-cursors.js'
 
-type Context = Pick<CursorContext, 'store' | 'cursors'>
+type Context = Pick<CursorContext, 'store' | 'cursors' | 'readFrom'>
 
-/** `topics` is the name of the cursor's topics. */
+/** `topics` is the name of the cursor's topics. Routers do not count, because nothing proves them. */
 export async function isManaged(
   context: Context,
   topics: string,
@@ -29,13 +31,20 @@ export async function isManaged(
     (await isOfProjection(context, topics, consumer))
   )
     return true
-  if (isOverSeveral(topics)) return false
-  // The first worker of a journal has yet to create this cursor.
-  if (journalConsumers.includes(consumer)) return hasKeeper(context, topics)
-  if (journalKeepers.includes(consumer)) return isJournal(context, topics)
+  const isOfJournal = journalConsumers.includes(consumer) || journalKeepers.includes(consumer)
+  return isOfJournal && isJournal(context, topics)
+}
+
+/** A journal does not store which topics it watches, so a program's own cursor can look the same. */
+export async function mayBeRouter(
+  context: Context,
+  topics: string,
+  consumer: string,
+): Promise<boolean> {
   const journal = journalOfRouter(consumer)
-  if (journal === undefined || !(await context.cursors.read(topics, consumer))?.hold) return false
-  return isJournal(context, journal)
+  if (journal === undefined || isOverSeveral(topics)) return false
+  const record = await context.cursors.read(topics, consumer)
+  return record?.hold === true && !hasNoPosition(record) && isJournal(context, journal)
 }
 
 /** Rejects if this is the keeper of a journal. A consumer would move it, and its option `hold` could release it. */
@@ -49,13 +58,10 @@ export async function refuseKeeper(
 }
 
 async function isJournal(context: Context, topic: string): Promise<boolean> {
-  if (!(await hasKeeper(context, topic))) return false
-  return (await context.cursors.read(topic, 'executor')) !== undefined
-}
-
-async function hasKeeper({ cursors }: Context, topic: string): Promise<boolean> {
-  const keeper = await cursors.read(topic, 'keeper')
-  return keeper?.hold === true && !hasNoPosition(keeper) && !hasHadWorkers(keeper)
+  if (isOverSeveral(topic) || !(await context.cursors.read(topic, 'keeper'))?.hold) return false
+  const options = { match: checkQuery(journalMarks), limit: 1 }
+  const marks = context.readFrom({ type: 'topic', topic }, async () => ({ type: 'start' }), options)
+  return isJournalMark((await marks.toArray())[0])
 }
 
 async function isOfProjection(

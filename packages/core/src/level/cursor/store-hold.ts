@@ -10,13 +10,14 @@ import { refuseKeeper } from './managed-records.js'
 /** See `EventLogApi.setHold`. It writes nothing if the cursor is already as it should be. */
 export async function storeHold(
   log: object,
-  { cursors, store, clock }: CursorContext,
+  context: CursorContext,
   topics: ReadTopics,
   consumer: string,
   hold: boolean,
 ): Promise<boolean> {
+  const { cursors, store, clock } = context
   const { name: topic } = checkSetHold(topics, consumer, hold)
-  if (!hold) await refuseKeeper({ cursors, store }, topic, consumer)
+  if (!hold) await refuseKeeper(context, topic, consumer)
   let isChanged = false
   const change = (record: CursorRecord): CursorRecord => {
     isChanged = record.hold !== hold || record.boundedHold === true || hasUndecidedHold(record)

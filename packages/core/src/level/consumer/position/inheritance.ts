@@ -11,7 +11,8 @@ import { deleteCursor } from '../../cursor/cursor-deletion.js'
 import { placeCursor } from '../../cursor/cursor-placement.js'
 import { HashedQuery } from '../../../contract/cursor/hashed-query.js'
 import { type TopicLetters, withdrawLetters } from '../../cursor/letter-notes.js'
-import { isManaged, refuseKeeper } from '../../cursor/managed-records.js'
+import { routerInUse } from '../../../contract/cursor/managed-cursors.js'
+import { isManaged, mayBeRouter, refuseKeeper } from '../../cursor/managed-records.js'
 import {
   type SameNameCursor,
   SameNameCursors,
@@ -91,7 +92,8 @@ async function hasOldHold(
     const names = await new SameNameCursors(context).holding(topics.selector, consumer)
     for (const name of names) {
       const isLeft = name !== topics.name && !workers.areAt(name, consumer)
-      if (isLeft && !(await isManaged(context, name, consumer))) return true
+      if (!isLeft || (await isManaged(context, name, consumer))) continue
+      if (!(await mayBeRouter(context, name, consumer))) return true
     }
     return false
   } catch (error) {
@@ -108,7 +110,7 @@ async function inheritAndClaim(
 ): Promise<void> {
   const { topics, consumer } = heir
   while (!heir.isOver()) {
-    const look = await workers.turns.lookBetween(consumer, () => sourcesOf(context, heir))
+    const look = await workers.turns.lookBetween(consumer, () => checkedSourcesOf(context, heir))
     if (!look.isCurrent()) continue
     const sources = look.found
     if (sources.length === 0) return heir.claim()
@@ -160,6 +162,15 @@ async function addedTopicsOf(
   return { topics: topics.name, except: sources.map((source) => source.topics.name), ranges }
 }
 
+/** To inherit from a router would skip jobs, and to pass over the program's own cursor would repeat them. */
+async function checkedSourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCursor[]> {
+  const sources = await sourcesOf(context, heir)
+  for (const { topics } of heir.asks ? [] : sources)
+    if (await mayBeRouter(context, topics.name, heir.consumer))
+      throw routerInUse(topics.name, heir.consumer)
+  return sources
+}
+
 async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCursor[]> {
   const { topics, consumer, asks } = heir
   const stored = await context.cursors.read(topics.name, consumer)
@@ -186,9 +197,11 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCu
 /** The cursors of the heir's name that share a topic with it. Those of a journal or a projection are related to none. */
 async function relatedCursors(
   context: CursorContext,
-  { topics, consumer }: Heir,
+  { topics, consumer, asks }: Heir,
 ): Promise<SameNameCursor[]> {
   if (await isManaged(context, topics.name, consumer)) return []
+  // A router never asks to inherit.
+  if (!asks && (await mayBeRouter(context, topics.name, consumer))) return []
   const related: SameNameCursor[] = []
   for (const one of await new SameNameCursors(context).all(topics.selector, consumer))
     if (!(await isManaged(context, one.topics.name, consumer))) related.push(one)
