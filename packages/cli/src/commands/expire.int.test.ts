@@ -51,6 +51,29 @@ test('a dry run leaves out the dead letters that a consumer holds', async () => 
   expect(jsonLines(stdout)).toMatchObject([{ events: 1, held: 1 }])
 })
 
+test.for([
+  [true, { events: 1, topics: 0, held: 1 }],
+  [false, { events: 2, topics: 2, held: 0 }],
+] as const)(
+  'a dry run predicts the dead letters of a consumer with hold %s',
+  async ([hold, result]) => {
+    {
+      data += '-jobs'
+      await using log = await openLog(data, { clock: manualClock(new Date('2019-05-01')) })
+      await log.append('jobs', 'bad')
+      // A hold of a cursor of this very topic would keep the topic in any case.
+      for await (const { nack } of log.consumer(['jobs', 'other'], 'w', { hold })) {
+        await nack({ permanent: true })
+        break
+      }
+    }
+    for (const flag of ['--dry-run', '--yes']) {
+      const { stdout } = await goethe('expire', 'jobs*', '--age', '30d', '--delete-empty', flag)
+      expect(jsonLines(stdout)).toMatchObject([result])
+    }
+  },
+)
+
 test('without --yes, the command announces the removal and removes nothing', async () => {
   const { code, stderr } = await goethe(...expire, '--delete-empty')
   expect(stderr).toContain(

@@ -3,7 +3,7 @@
  * read is slow in a backlog that a hold keeps, and among large events. So after each page with few new topics, the
  * run also visits some topics by name. Either search finds all of them, and the run ends with the faster one.
  */
-import { isLetterTopic } from '../arguments/letter-names.js'
+import { isLetterTopic, sourceOf } from '../arguments/letter-names.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { ExpireResult, ExpiryLog } from '../api/expiry-api.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
@@ -29,6 +29,8 @@ export class ExpiryRun {
   readonly #settings: ExpirySettings
   readonly #result: ExpireResult = { events: 0, topics: 0, held: 0 }
   readonly #visited = new Set<string>()
+  /** The log would refuse to delete these topics, and a dry run must know that too. */
+  readonly #withHeldLetters = new Set<string>()
   #firstFailure: { readonly topic: string; readonly error: GoetheError } | undefined
   #failureCount = 0
 
@@ -79,9 +81,16 @@ export class ExpiryRun {
 
   /** Expires the topics that this run has not met yet, and resolves with their number. */
   async #visit(found: readonly string[]): Promise<number> {
-    const { signal } = this.#settings
     const topics = found.filter((topic) => !this.#visited.has(topic) && !isOwnTopic(topic))
     for (const topic of topics) this.#visited.add(topic)
+    // Dead letters come first. Otherwise chance would decide whether they go uncounted with their originals.
+    await this.#expireAll(topics.filter(isLetterTopic))
+    await this.#expireAll(topics.filter((topic) => !isLetterTopic(topic)))
+    return topics.length
+  }
+
+  async #expireAll(topics: readonly string[]): Promise<void> {
+    const { signal } = this.#settings
     for (let at = 0; at < topics.length; at += topicsInFlightMax) {
       if (signal?.aborted) throw abortedError(signal)
       const outcomes = await Promise.allSettled(
@@ -91,7 +100,6 @@ export class ExpiryRun {
       )
       for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason
     }
-    return topics.length
   }
 
   async #expire(topic: string): Promise<void> {
@@ -103,6 +111,7 @@ export class ExpiryRun {
       const heldId = isLetterTopic(topic)
         ? await firstHeldLetter(this.#log, topic, before, holdBound)
         : undefined
+      if (heldId !== undefined) this.#withHeldLetters.add(sourceOf(topic))
       const options = { before: heldId ?? before, isExpiry: true }
       const trimmed = await this.#log.trim(topic, options)
       this.#result.events += trimmed.count
@@ -111,7 +120,8 @@ export class ExpiryRun {
         return
       }
     }
-    if (isDeletable && (await this.#delete(topic, last.id))) this.#result.topics++
+    if (!isDeletable || this.#withHeldLetters.has(topic)) return
+    if (await this.#delete(topic, last.id)) this.#result.topics++
   }
 
   /** Resolves with false if the topic has a new event, a hold or a scheduled event. */
