@@ -183,7 +183,7 @@ describe.skipIf(!hasPostgres)('a random log', { timeout: randomTimeout }, () => 
         Array.from({ length }, () => 'x'),
       )
     const topics: string[] = []
-    for await (const { topic } of log.read(own))
+    for await (const { topic } of log.read(own, { skipTrimmed: true }))
       if (topics.push(topic) === 1001) await log.trim('own-2', { before: 2500 })
     expect(topics.slice(1999)).toEqual(['own-2', 'own-2', ...Array<string>(10).fill('own-3')])
   })
