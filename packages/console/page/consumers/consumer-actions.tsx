@@ -10,7 +10,7 @@ import { call } from '../server/request.js'
 import { topicsText } from './consumer-link.js'
 import { MoveDialog } from './move-dialog.js'
 import { waitingText } from './trouble-badges.js'
-import { useManager } from './use-manager.js'
+import { useManager } from '../parts/use-manager.js'
 
 type Action = 'Pause' | 'Resume' | 'Move'
 

@@ -7,7 +7,7 @@ import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { topicsText } from './consumer-link.js'
 import { purposeOf } from './trouble.js'
-import { useManager } from './use-manager.js'
+import { useManager } from '../parts/use-manager.js'
 
 /** The buttons that set or release the hold of a consumer. Only administrators get them, because a release can lose jobs. */
 export function HoldAction({ cursor }: { cursor: Cursor }): JSX.Element | null {

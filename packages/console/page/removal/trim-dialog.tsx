@@ -10,7 +10,7 @@ import {
 } from '@goethe/core/internal'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { useManager } from '../consumers/use-manager.js'
+import { useManager } from '../parts/use-manager.js'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'
 import { Dialog } from '../parts/dialog.js'
 import { Field } from '../parts/field.js'

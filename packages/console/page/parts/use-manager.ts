@@ -4,7 +4,7 @@ import {
   managerOf,
   mayBeManaged,
 } from '@goethe/core/internal'
-import { useAnswer } from '../parts/use-answer.js'
+import { useAnswer } from './use-answer.js'
 import type { EventPage } from '../server/answers.js'
 import { type CursorName, cursorsPathOf, keyOf, loadCursors, maySee } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
