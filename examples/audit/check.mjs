@@ -36,7 +36,11 @@ export async function check(log, tenant, { publicKey, heads, keptSince }) {
 
   // Later seals may have events that the read of the trail does not reach.
   const lastSeal = await log.seek(sealsOf(tenant), 'end')
-  const sealed = sealedEvents(log.read(sealsOf(tenant), { to: (lastSeal?.id ?? 0n) + 1n }))
+  // The check names missing events itself, so its reads must go on behind a gap.
+  const skipTrimmed = true
+  const sealed = sealedEvents(
+    log.read(sealsOf(tenant), { to: (lastSeal?.id ?? 0n) + 1n, skipTrimmed }),
+  )
 
   // Both lists ascend by id, so the check walks through them side by side.
   let next = (await sealed.next()).value
@@ -47,7 +51,7 @@ export async function check(log, tenant, { publicKey, heads, keptSince }) {
       next = (await sealed.next()).value
     }
   }
-  for await (const event of log.read(trailOf(tenant))) {
+  for await (const event of log.read(trailOf(tenant), { skipTrimmed })) {
     await skipMissing(event.id)
     if (!next) unsealed++
     else if (next.id !== String(event.id)) problems.push(`Event ${event.id} was inserted`)

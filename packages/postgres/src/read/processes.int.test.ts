@@ -108,4 +108,12 @@ describe.skipIf(!hasPostgres)('several processes', () => {
     )
     expect(tagged.rows).toEqual([{ tag: 'order:1' }])
   })
+
+  test('toArray rejects at a row that SQL has deleted, and does not read again for ever', async () => {
+    const log = await database.open()
+    await log.append('orders', ['a', 'b', 'c'])
+    await database.pool.query(`delete from ${log.schema}.stored_events where sequence = 2`)
+    await expect(log.read('orders').toArray()).rejects.toThrow('has missed events')
+    expect(await log.read('orders', { skipTrimmed: true }).toArray()).toHaveLength(2)
+  })
 })

@@ -4,7 +4,7 @@ import {
   EventIterator,
   SequenceGaps,
   abortedError,
-  isMissedByRead,
+  readsAgainAfter,
   missedByRead,
 } from '@goethe/core/internal'
 
@@ -70,13 +70,15 @@ export class WebReader<Event extends LogEvent = LogEvent> implements DisposableR
   }
 
   async toArray(): Promise<Event[]> {
-    const all: Event[] = []
-    try {
-      for await (const events of this.batches()) for (const event of events) all.push(event)
-      return all
-    } catch (error) {
-      if (!this.#readsAgain || !isMissedByRead(error)) throw error
-      return await this.toArray()
+    for (let earlierError: unknown; ;) {
+      const all: Event[] = []
+      try {
+        for await (const events of this.batches()) for (const event of events) all.push(event)
+        return all
+      } catch (error) {
+        if (!this.#readsAgain || !readsAgainAfter(error, earlierError)) throw error
+        earlierError = error
+      }
     }
   }
 

@@ -67,3 +67,16 @@ export function missedByRead(
 export function isMissedByRead(error: unknown): boolean {
   return isGoetheError(error, 'GOETHE_EVENT_NOT_FOUND') && error.message.includes(missedText)
 }
+
+/**
+ * Whether `toArray` reads again after an error. `earlier` is the error of its previous attempt. No trim leaves the same gap
+ * twice, but rows that were deleted with SQL do.
+ */
+export function readsAgainAfter(error: unknown, earlier: unknown): boolean {
+  if (!isMissedByRead(error)) return false
+  const { topic, firstSequence } = (error as GoetheError).details
+  const before = (earlier as GoetheError | undefined)?.details
+  return (
+    firstSequence === undefined || firstSequence !== before?.firstSequence || topic !== before.topic
+  )
+}
