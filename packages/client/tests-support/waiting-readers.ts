@@ -33,7 +33,7 @@ export const waitingReaders = {
   'a loop over a list': ({ log }, see) => loop(log.read(['mails', 'letters']), see),
   'a loop over a prefix': ({ log }, see) => loop(log.read({ prefix: 'mail' }), see),
   'a loop over the log': async ({ log }, see) => {
-    for await (const { topic, sequence } of log.read('*'))
+    for await (const { topic, sequence } of log.read('*', { skipTrimmed: true }))
       if (topic === 'mails') await see(sequence)
   },
   'a cursor': ({ log }, see) => loop(log.cursor('mails', 'archive').read(), see),
