@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 const root = new URL('../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
 const records = read('packages/core/src/level/store/README.md')
-const jobs = read('packages/core/src/level/upkeep/README.md')
+const jobs = read('packages/core/src/level/plugins/README.md')
 
 function sourcesIn(folder: string): string[] {
   return readdirSync(new URL(`packages/${folder}`, root), { recursive: true, encoding: 'utf8' })

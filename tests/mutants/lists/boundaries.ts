@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: "a consumer from 'end' misses an append during its start",
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/position/group-cursor.ts',
+    file: 'packages/core/src/level/plugins/consumer/position/group-cursor.ts',
     before: 'withEnd(from, lastId())',
     after: '(withEnd(from, lastId()), from)',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -70,7 +70,7 @@ export const mutants: Mutant[] = [
   {
     name: "a replay's limit starts again with each batch",
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
+    file: 'packages/core/src/level/plugins/consumer/dead-letters/replay-dead-letters.ts',
     before: 'await giveBack(context, topic, wanted, limit - result.count)',
     after: 'await giveBack(context, topic, wanted, limit)',
     tests: [conformance],
@@ -143,7 +143,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an append finds only the scheduled events of its first read',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/schedule-writer.ts',
+    file: 'packages/core/src/level/plugins/schedule/schedule-writer.ts',
     before: 'const name = some[index]!',
     after: 'const name = names[index]!',
     tests: [conformance],
@@ -152,7 +152,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction stops after one batch of scheduled events',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/level/schedule/waiting-removal.ts',
+    file: 'packages/core/src/level/plugins/schedule/waiting-removal.ts',
     before: '      keys = []\n      bytes = 0\n',
     after: '      return\n',
     tests: [beyond],
@@ -188,7 +188,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a trim forgets the producers of the last week',
     promise: 'Retries are safe',
-    file: 'packages/core/src/level/upkeep/trim/trim.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/trim.ts',
     before: 'BigInt(producerExpiryMs) * 1_000_000n',
     after: 'BigInt(producerExpiryMs) * 1_000n',
     tests: [beyond],

@@ -90,7 +90,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an opening without the bucket insists on its erasures',
     promise: 'Uploads resume after offline reads',
-    file: 'packages/core/src/level/upkeep/space/erasures.ts',
+    file: 'packages/core/src/level/plugins/removal/space/erasures.ts',
     before: 'this.#insists = store.root.isOffline !== true',
     after: 'this.#insists = true',
     tests: ['packages/bucket/src/offline.int.test.ts'],

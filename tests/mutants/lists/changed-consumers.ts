@@ -8,7 +8,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replayed dead letter that nobody wants waits for ever',
     promise,
-    file: 'packages/core/src/level/consumer/delivery/dispatcher.ts',
+    file: 'packages/core/src/level/plugins/consumer/delivery/dispatcher.ts',
     before: '(isReplay || maxAttempts !== Infinity)',
     after: '!isReplay && maxAttempts !== Infinity',
     tests,
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay ignores the queries of the running workers',
     promise,
-    file: 'packages/core/src/level/consumer/consumer-groups.ts',
+    file: 'packages/core/src/level/plugins/consumer/consumer-groups.ts',
     before: '?.rejects(event) === true',
     after: '?.rejects(event) === null',
     tests,
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dead letter goes back to a deleted cursor',
     promise,
-    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
+    file: 'packages/core/src/level/plugins/consumer/dead-letters/replay-dead-letters.ts',
     before: 'if (gone.has(nameOf(consumer)))',
     after: 'if (gone.has(consumer.consumer))',
     tests,
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dead letter ignores the heir of its cursor',
     promise,
-    file: 'packages/core/src/level/consumer/dead-letters/letter-owners.ts',
+    file: 'packages/core/src/level/plugins/consumer/dead-letters/letter-owners.ts',
     before: 'current.length > 0 ? current : all',
     after: 'all',
     tests,
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay passes over the dead letters of a cursor with the same name',
     promise,
-    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
+    file: 'packages/core/src/level/plugins/consumer/dead-letters/replay-dead-letters.ts',
     before: 'before.set(consumer, sequence)',
     after: '',
     tests,
@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   {
     name: 'other topics start anew without options',
     promise,
-    file: 'packages/core/src/level/consumer/position/inheritance.ts',
+    file: 'packages/core/src/level/plugins/consumer/position/inheritance.ts',
     before: 'asks || !heir.declines',
     after: 'asks',
     tests,
@@ -89,7 +89,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir starts behind the backlog',
     promise,
-    file: 'packages/core/src/level/consumer/position/inheritance.ts',
+    file: 'packages/core/src/level/plugins/consumer/position/inheritance.ts',
     before: '(one < other ? one : other)',
     after: '(one > other ? one : other)',
     tests,
@@ -98,7 +98,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir repeats the events that were acknowledged ahead',
     promise,
-    file: 'packages/core/src/level/consumer/position/inheritance.ts',
+    file: 'packages/core/src/level/plugins/consumer/position/inheritance.ts',
     before: 'if (attempts === undefined) ranges.push',
     after: 'if (attempts === null) ranges.push',
     tests,
@@ -107,7 +107,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir does not wait for the earlier workers',
     promise,
-    file: 'packages/core/src/level/consumer/consumer-groups.ts',
+    file: 'packages/core/src/level/plugins/consumer/consumer-groups.ts',
     before: '?.hasCursor === true ||',
     after: '?.hasCursor === false ||',
     tests,
@@ -116,7 +116,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a late heir deletes the cursor whose backlog it has skipped',
     promise,
-    file: 'packages/core/src/level/consumer/position/inheritance.ts',
+    file: 'packages/core/src/level/plugins/consumer/position/inheritance.ts',
     before: '!isPassed(other) &&',
     after: '',
     tests,
@@ -125,7 +125,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a rollback starts anew',
     promise,
-    file: 'packages/core/src/level/consumer/position/inheritance.ts',
+    file: 'packages/core/src/level/plugins/consumer/position/inheritance.ts',
     before: '!heir.declines || returns',
     after: '!heir.declines',
     tests,
@@ -134,7 +134,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the cursors of a topic leave out lists and prefixes',
     promise,
-    file: 'packages/core/src/level/backlog/cursor-list.ts',
+    file: 'packages/core/src/level/plugins/consumer/backlog/cursor-list.ts',
     before: 'among?.length !== 0',
     after: 'among?.length === 0',
     tests,

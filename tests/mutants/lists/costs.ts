@@ -123,7 +123,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an export has only the head of a cursor',
     promise: 'A copy equals the log at some moment',
-    file: 'packages/core/src/level/upkeep/transfer/exported-cursor.ts',
+    file: 'packages/core/src/level/plugins/backup/transfer/exported-cursor.ts',
     before: 'head instanceof Error || head.deltas === undefined',
     after: 'head instanceof Error || head.deltas !== undefined',
     tests: delayed,

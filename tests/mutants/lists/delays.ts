@@ -19,7 +19,7 @@ export const mutants: Mutant[] = [
   {
     name: 'retryNow changes only the memory of a running group',
     promise: retries,
-    file: `${level}/consumer/management/retry-now.ts`,
+    file: `${level}/plugins/consumer/management/retry-now.ts`,
     before: 'return [count === 0 ? record! : changed.record]',
     after: 'return [record!]',
     ...inMemory('retryNow of one topic it works while no worker runs'),
@@ -27,7 +27,7 @@ export const mutants: Mutant[] = [
   {
     name: 'retryNow misses a job that waits in a lane',
     promise: retries,
-    file: `${level}/consumer/waiting/waiting-jobs.ts`,
+    file: `${level}/plugins/consumer/waiting/waiting-jobs.ts`,
     before: 'this.#lanes?.forEachBlocked((job) => endDelay(job, isOver, nowMs))',
     after: 'void endDelay',
     ...inMemory('retryNow it ends the delay of a job that waits behind a replay'),
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'retryNow also ends the delays of the earlier events of a span',
     promise: 'A postponed event waits, and keeps its attempt',
-    file: `${level}/consumer/management/delay-lists.ts`,
+    file: `${level}/plugins/consumer/management/delay-lists.ts`,
     before: 'previous > after ? previous : after',
     after: 'after',
     ...inMemory('retryNow of several topics match and id'),
@@ -43,7 +43,7 @@ export const mutants: Mutant[] = [
   {
     name: 'retryNow stops at a long gap between two jobs',
     promise: retries,
-    file: `${level}/consumer/management/delay-lists.ts`,
+    file: `${level}/plugins/consumer/management/delay-lists.ts`,
     before: 'if (skipped <= skippedEventsMax) return',
     after: 'return',
     ...inMemory('retryNow of one topic it finds jobs that are far apart'),
@@ -69,7 +69,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a job that fails after its trim keeps its lanes',
     promise: removals,
-    file: `${level}/consumer/reading/removed-jobs.ts`,
+    file: `${level}/plugins/consumer/reading/removed-jobs.ts`,
     before: 'if (this.#throughIds.size > 0 && this.#isGone(task)) this.#planSweep()',
     after: '',
     ...inMemory('an order after a trim a running job'),
@@ -77,7 +77,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a trim takes a running job out of its lanes',
     promise: 'Ordered consumers keep the order',
-    file: `${level}/consumer/waiting/lanes.ts`,
+    file: `${level}/plugins/consumer/waiting/lanes.ts`,
     before: 'if (entry.isHeld) return',
     after: '',
     ...inMemory('an order after a trim a running job'),
@@ -85,7 +85,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redacted retry keeps the lanes of its lost tags',
     promise: removals,
-    file: `${level}/upkeep/erasure/redact.ts`,
+    file: `${level}/plugins/removal/erasure/redact.ts`,
     before: 'if (keptTags.size > 0) context.untagJobs(redact, keptTags)',
     after: '',
     ...inMemory('an order after a redaction the events behind'),

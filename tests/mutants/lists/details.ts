@@ -5,11 +5,11 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a trim ignores the hold of a cursor over several topics',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim-holds.ts',
+    file: 'packages/core/src/level/plugins/removal/trim-holds.ts',
     before: 'entriesOf(allTopics)) several.push(entry)',
     after: 'entriesOf(allTopics)) void entry',
     tests: [
-      'packages/core/src/level/upkeep/trim-holds.test.ts',
+      'packages/core/src/level/plugins/removal/trim-holds.test.ts',
       'packages/core/conformance/memory-level.int.test.ts',
     ],
   },
@@ -27,21 +27,21 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the condition of a due event misses one that comes due with it',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/due-step.ts',
+    file: 'packages/core/src/level/plugins/schedule/due-step.ts',
     before: '      this.parts.push(part)\n      this.#fresh?.add(part)',
     after: '      this.parts.push(part)',
     tests: [
-      'packages/core/src/level/schedule/due-timer.test.ts',
+      'packages/core/src/level/plugins/schedule/due-timer.test.ts',
       'packages/core/conformance/memory-level.int.test.ts',
     ],
   },
   {
     name: 'a slow clock gives a due event an id before its time',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/due-step.ts',
+    file: 'packages/core/src/level/plugins/schedule/due-step.ts',
     before: 'time: at > now ? at : now,',
     after: 'time: at > now ? now : now,',
-    tests: ['packages/core/src/level/schedule/due-timer.test.ts'],
+    tests: ['packages/core/src/level/plugins/schedule/due-timer.test.ts'],
   },
   {
     name: 'a token stays valid after its issuer has withdrawn the key',

@@ -5,7 +5,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a discarded dead letter goes back',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
+    file: 'packages/core/src/level/plugins/consumer/dead-letters/replay-dead-letters.ts',
     before: "action === 'retry' ? letters : []",
     after: 'letters',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -14,7 +14,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction keeps the errors of delayed events',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/level/consumer/consumer-groups.ts',
+    file: 'packages/core/src/level/plugins/consumer/consumer-groups.ts',
     before: 'this.errors.clear()',
     after: '',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -32,7 +32,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an interrupted attempt counts as new',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/queries/interrupted-events.ts',
+    file: 'packages/core/src/level/plugins/consumer/queries/interrupted-events.ts',
     before: 'attempt === 1',
     after: 'attempt === 0',
     tests: ['packages/core/src/level/cursor/after-a-consumer.test.ts'],
@@ -41,7 +41,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a script with a query stores what it has passed over',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/position/cursor-preview.ts',
+    file: 'packages/core/src/level/plugins/consumer/position/cursor-preview.ts',
     before: 'seesAll && known',
     after: 'known',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -53,6 +53,6 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/contract/consumer/silence-timer.ts',
     before: 'Math.ceil(timeoutMs / silenceSteps)',
     after: 'Math.ceil(timeoutMs / Math.sign(silenceSteps))',
-    tests: ['packages/core/src/level/consumer/handover/handover.test.ts'],
+    tests: ['packages/core/src/level/plugins/consumer/handover/handover.test.ts'],
   },
 ]

@@ -2,7 +2,7 @@
 import type { Mutant } from '../mutant.js'
 
 const level = 'packages/core/src/level'
-const stored = { tests: [`${level}/limit/shared-limit.test.ts`] }
+const stored = { tests: [`${level}/plugins/consumer/shared-limits/shared-limit.test.ts`] }
 const model = { tests: ['tests/model/model.e2e.test.ts'], title: 'a log in memory' }
 const conformance = (title: string): Pick<Mutant, 'tests' | 'title'> => ({
   tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -13,7 +13,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the laxest concurrency holds',
     promise: 'Limits hold',
-    file: `${level}/limit/shared-limit.ts`,
+    file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'Math.min(...this.#definitions.map(({ concurrency',
     after: 'Math.max(...this.#definitions.map(({ concurrency',
     ...conformance('limit of concurrency the strictest'),
@@ -21,7 +21,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a limit has one place too many',
     promise: 'Limits hold',
-    file: `${level}/limit/shared-limit.ts`,
+    file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'this.#concurrency - this.#placesInUse,',
     after: 'this.#concurrency - this.#placesInUse + 1,',
     ...conformance('limit of concurrency all workers'),
@@ -29,7 +29,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a start that is under way does not count for the rate',
     promise: 'Limits hold',
-    file: `${level}/limit/shared-limit.ts`,
+    file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: '(nowMs) - this.#starting.size',
     after: '(nowMs)',
     ...stored,
@@ -37,7 +37,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a lower priority passes between an ack and the next request',
     promise: 'Limits hold',
-    file: `${level}/limit/shared-limit.ts`,
+    file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'binding = claimed',
     after: 'binding = 0',
     ...conformance('priority the highest'),
@@ -45,7 +45,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a restart frees the places of remote workers',
     promise: 'Limits hold',
-    file: `${level}/limit/shared-limit.ts`,
+    file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'this.#kept.add(id, count)',
     after: 'this.#kept.add(id, count - 1)',
     ...stored,
@@ -53,7 +53,7 @@ export const mutants: Mutant[] = [
   {
     name: 'booked starts are never used up',
     promise: 'Limits hold',
-    file: `${level}/limit/limit-store.ts`,
+    file: `${level}/plugins/consumer/shared-limits/limit-store.ts`,
     before: 'booked.count -= starts',
     after: 'booked.count -= 0',
     ...stored,
@@ -61,7 +61,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a limited delivery leaves before its start is stored',
     promise: 'Limits hold',
-    file: `${level}/limit/shared-limit.ts`,
+    file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'answerAfter(stored)',
     after: 'answerAfter(Promise.resolve())',
     ...stored,
@@ -69,7 +69,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a new group ignores a stored pause',
     promise: 'A pause holds',
-    file: `${level}/consumer/position/group-cursor.ts`,
+    file: `${level}/plugins/consumer/position/group-cursor.ts`,
     before: '??= record.paused === true',
     after: '??= false',
     ...conformance('pause it survives a restart'),
@@ -77,7 +77,7 @@ export const mutants: Mutant[] = [
   {
     name: 'running workers do not hear of a pause',
     promise: 'A pause holds',
-    file: `${level}/consumer/consumer-group.ts`,
+    file: `${level}/plugins/consumer/consumer-group.ts`,
     before: 'this.#cursor.isPaused = isPaused',
     after: 'this.#cursor.isPaused &&= isPaused',
     ...conformance('pause the running job'),
@@ -85,7 +85,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a postponed event comes again at once',
     promise: 'A postponed event waits, and keeps its attempt',
-    file: `${level}/consumer/delivery/group-deliveries.ts`,
+    file: `${level}/plugins/consumer/delivery/group-deliveries.ts`,
     before: 'lease.attempt, dueMs, lease.key',
     after: 'lease.attempt, 0, lease.key',
     ...model,
@@ -93,15 +93,15 @@ export const mutants: Mutant[] = [
   {
     name: 'a narrower query passes over a postponed event',
     promise: 'A postponed event waits, and keeps its attempt',
-    file: `${level}/consumer/delivery/dispatcher.ts`,
+    file: `${level}/plugins/consumer/delivery/dispatcher.ts`,
     before: 'isPostponed || attempt > 1',
     after: '(isPostponed && isReplay) || attempt > 1',
-    tests: [`${level}/consumer/queries/postponed-work.test.ts`],
+    tests: [`${level}/plugins/consumer/queries/postponed-work.test.ts`],
   },
   {
     name: 'a worker that leaves aborts no signal',
     promise: 'A lost job is told to stop',
-    file: `${level}/consumer/delivery/group-deliveries.ts`,
+    file: `${level}/plugins/consumer/delivery/group-deliveries.ts`,
     before: 'of all) abortSignalOf(',
     after: 'of all.slice(1)) abortSignalOf(',
     ...model,

@@ -145,15 +145,15 @@ export const mutants: Mutant[] = [
   {
     name: 'an event with two keys waits for only one of them',
     promise: 'Ordered consumers keep the order',
-    file: 'packages/core/src/level/consumer/waiting/lanes.ts',
+    file: 'packages/core/src/level/plugins/consumer/waiting/lanes.ts',
     before: 'return places.every(',
     after: 'return places.some(',
-    tests: ['packages/core/src/level/consumer/waiting/lanes.test.ts'],
+    tests: ['packages/core/src/level/plugins/consumer/waiting/lanes.test.ts'],
   },
   {
     name: 'retention by count removes one event too many',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim/retention-bounds.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/retention-bounds.ts',
     before: 'const first = lastSequence - count + 1',
     after: 'const first = lastSequence - count + 2',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -162,10 +162,10 @@ export const mutants: Mutant[] = [
   {
     name: 'a trim within a block also removes the next event',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim/trim-plan.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/trim-plan.ts',
     before: 'block.indexOf(throughId + 1n)',
     after: 'block.indexOf(throughId + 2n)',
-    tests: ['packages/core/src/level/upkeep/trim/trim.test.ts'],
+    tests: ['packages/core/src/level/plugins/removal/trim/trim.test.ts'],
   },
   {
     name: 'copies of small values are not erased from segments',
@@ -187,7 +187,7 @@ export const mutants: Mutant[] = [
   {
     name: 'waitForErasure ends when the first of its erasures is done',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/level/upkeep/space/erasures.ts',
+    file: 'packages/core/src/level/plugins/removal/space/erasures.ts',
     before: '!names.some((name) => this.#pending.has(name))',
     after: '!names.every((name) => this.#pending.has(name))',
     tests: ['packages/store/src/log-erasure.int.test.ts'],
@@ -196,18 +196,18 @@ export const mutants: Mutant[] = [
   {
     name: 'a scheduled event comes a millisecond early',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/due-step.ts',
+    file: 'packages/core/src/level/plugins/schedule/due-step.ts',
     before: 'due.atMs > untilMs ||',
     after: 'due.atMs > untilMs + 1 ||',
-    tests: ['packages/core/src/level/schedule/due-timer.test.ts'],
+    tests: ['packages/core/src/level/plugins/schedule/due-timer.test.ts'],
   },
   {
     name: 'the condition of a due event misses earlier events of its step',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/due-step.ts',
+    file: 'packages/core/src/level/plugins/schedule/due-step.ts',
     before: 'for (const part of this.parts) this.#fresh.add(part)',
     after: 'for (const part of this.parts.slice(1)) this.#fresh.add(part)',
-    tests: ['packages/core/src/level/schedule/due-timer.test.ts'],
+    tests: ['packages/core/src/level/plugins/schedule/due-timer.test.ts'],
   },
   {
     name: 'a history includes a point behind the place where it has branched',
@@ -323,7 +323,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/level/log-access.ts',
     before: 'if (this.#edits.size > 0) await',
     after: 'if (this.#edits.size < 0) await',
-    tests: ['packages/core/src/level/upkeep/transfer/standby.test.ts'],
+    tests: ['packages/core/src/level/plugins/backup/transfer/standby.test.ts'],
   },
   {
     name: 'a read goes back from the first event of a damaged block',

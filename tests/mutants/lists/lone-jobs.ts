@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.js'
 const alone = { promise: 'A crashing job fails alone', title: 'jobs that run alone' }
 const inDirectory = {
   ...alone,
-  file: 'packages/core/src/level/consumer/delivery/lone-jobs.ts',
+  file: 'packages/core/src/level/plugins/consumer/delivery/lone-jobs.ts',
   tests: ['packages/core/conformance/memory-level.int.test.ts'],
 }
 const inPostgres = {

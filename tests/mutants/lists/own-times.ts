@@ -74,7 +74,7 @@ export const mutants: Mutant[] = [
     file: `${contract}/time/time-trims.ts`,
     before: 'if (await isInOrder(lists, topic)) return lower(time, endId)',
     after: 'if (await isInOrder(lists, topic)) return time',
-    tests: ['packages/core/src/level/upkeep/trim/time-races.test.ts'],
+    tests: ['packages/core/src/level/plugins/removal/trim/time-races.test.ts'],
   },
   {
     name: 'retention takes a young event whose write ends during its run',
@@ -82,7 +82,7 @@ export const mutants: Mutant[] = [
     file: `${contract}/time/time-trims.ts`,
     before: 'let keptId = lower(time, endId)',
     after: 'let keptId = time',
-    tests: ['packages/core/src/level/upkeep/trim/time-races.test.ts'],
+    tests: ['packages/core/src/level/plugins/removal/trim/time-races.test.ts'],
   },
   {
     name: 'a recurrence starts anew although the wrong clock has not reached it',
@@ -108,7 +108,7 @@ export const mutants: Mutant[] = [
     file: `${contract}/removal/retention-time.ts`,
     before: '[this.#upgradedAt, this.#restore?.at ?? 0n]',
     after: '[this.#restore?.at ?? 0n]',
-    tests: ['packages/core/src/level/upkeep/trim/aged-events.test.ts'],
+    tests: ['packages/core/src/level/plugins/removal/trim/aged-events.test.ts'],
   },
   {
     name: 'retention removes a backfill within its day',

@@ -9,8 +9,8 @@ const limits = {
   tests: ['packages/postgres/src/consumer/job-limits.int.test.ts'],
 }
 const move = {
-  file: 'packages/postgres/src/transfer/import-cursors.ts',
-  tests: ['packages/postgres/src/transfer/move.int.test.ts'],
+  file: 'packages/postgres/src/backup/import-cursors.ts',
+  tests: ['packages/postgres/src/backup/move.int.test.ts'],
   title: 'keeps a pause and a postponement',
 }
 

@@ -1,14 +1,14 @@
 /** Bugs in the SQL of exports and imports. */
 import type { Mutant } from '../mutant.js'
 
-const move = 'packages/postgres/src/transfer/move.int.test.ts'
-const processes = 'packages/postgres/src/transfer/processes.int.test.ts'
+const move = 'packages/postgres/src/backup/move.int.test.ts'
+const processes = 'packages/postgres/src/backup/processes.int.test.ts'
 
 export const mutants: Mutant[] = [
   {
     name: 'an imported retry in PostgreSQL waits for a clock that was set back',
     promise: 'No job starves',
-    file: 'packages/postgres/sql/transfer/import-records.sql',
+    file: 'packages/postgres/sql/backup/import-records.sql',
     before: 'coalesce(c.reported_losses, 0), c.updated_at,',
     after: 'coalesce(c.reported_losses, 0), 0,',
     tests: [move],
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an import in PostgreSQL undoes the changes of its own cursors',
     promise: 'Acknowledged events are stored',
-    file: 'packages/postgres/sql/transfer/import.sql',
+    file: 'packages/postgres/sql/backup/import.sql',
     before: "if former.stage is distinct from 'copying'\n    and",
     after: "if former.stage = 'copying'\n    and",
     tests: [processes],
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an incremental export from PostgreSQL leaves out a redaction',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/transfer/export.sql',
+    file: 'packages/postgres/sql/backup/export.sql',
     before: 'and id <= after_id and',
     after: 'and id = after_id and',
     tests: [move],

@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an export of a process that is too old goes ahead',
     promise,
-    file: 'packages/postgres/sql/transfer/export.sql',
+    file: 'packages/postgres/sql/backup/export.sql',
     before: "perform goethe.check_caller(request - 'checksLog');",
     after: 'null;',
     tests: upgrade,

@@ -22,10 +22,10 @@ export const mutants: Mutant[] = [
   {
     name: 'each due condition has the whole limit of its commit',
     promise: 'Memory is bounded',
-    file: 'packages/core/src/level/schedule/due-step.ts',
+    file: 'packages/core/src/level/plugins/schedule/due-step.ts',
     before: 'this.#spent.terms +=',
     after: 'this.#spent.terms =',
-    tests: ['packages/core/src/level/schedule/due-timer.test.ts'],
+    tests: ['packages/core/src/level/plugins/schedule/due-timer.test.ts'],
     title: 'share their limit',
   },
 ]

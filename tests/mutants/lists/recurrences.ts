@@ -5,7 +5,7 @@ export const mutants: Mutant[] = [
   {
     name: 'each start of a program moves the next occurrence',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/schedule-writer.ts',
+    file: 'packages/core/src/level/plugins/schedule/schedule-writer.ts',
     before: 'former?.rule === rule',
     after: "former?.rule === ''",
     tests: ['packages/core/src/contract/schedule/occurrence.test.ts'],
@@ -13,7 +13,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a condition on other topics keeps the position',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/schedule-writer.ts',
+    file: 'packages/core/src/level/plugins/schedule/schedule-writer.ts',
     before: 'JSON.stringify(former.unless?.in)',
     after: 'JSON.stringify(unless?.in)',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -30,7 +30,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the timer forgets the next occurrence',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/due-timer.ts',
+    file: 'packages/core/src/level/plugins/schedule/due-timer.ts',
     before: 'of step.added)',
     after: 'of step.added.slice(1))',
     tests: ['packages/core/src/contract/schedule/occurrence.test.ts'],
@@ -54,7 +54,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a repeated run takes the next occurrence too',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/schedule/due-step.ts',
+    file: 'packages/core/src/level/plugins/schedule/due-step.ts',
     before: 'positionOf(name, record) === position',
     after: 'positionOf(name, record) >= position',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],

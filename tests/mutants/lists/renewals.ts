@@ -32,9 +32,9 @@ export const mutants: Mutant[] = [
   {
     name: 'one kept snapshot causes renewals of all scans',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/level/upkeep/space/space-recovery.ts',
+    file: 'packages/core/src/level/plugins/removal/space/space-recovery.ts',
     before: "this.#dueScans = 'kept'",
     after: "this.#dueScans = 'all'",
-    tests: ['packages/core/src/level/upkeep/space/space-recovery.test.ts'],
+    tests: ['packages/core/src/level/plugins/removal/space/space-recovery.test.ts'],
   },
 ]

@@ -1,8 +1,8 @@
 /** Bugs in the answer to whether a projection runs. */
 import type { Mutant } from '../mutant.js'
 
-const file = 'packages/core/src/level/projection/projection-instances.ts'
-const tests = ['packages/core/src/level/projection/projection-instances.test.ts']
+const file = 'packages/core/src/level/plugins/reports/projection-instances.ts'
+const tests = ['packages/core/src/level/plugins/reports/projection-instances.test.ts']
 
 export const mutants: Mutant[] = [
   {

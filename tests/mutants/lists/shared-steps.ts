@@ -1,13 +1,13 @@
 /** Bugs in the steps that trims, deletions and redactions share. */
 import type { Mutant } from '../mutant.js'
 
-const steps = 'packages/core/src/level/upkeep/trim/trim-queue.test.ts'
+const steps = 'packages/core/src/level/plugins/removal/trim/trim-queue.test.ts'
 
 export const mutants: Mutant[] = [
   {
     name: 'a shared step overlooks a hold that is set during it',
     promise: 'A hold keeps unfinished events',
-    file: 'packages/core/src/level/upkeep/trim/trim-step.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/trim-step.ts',
     before: 'mayGoOn?.(state) === false',
     after: 'mayGoOn === null',
     tests: [steps],
@@ -23,7 +23,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a topic that leaves a step still loses its blocks in the commits',
     promise: 'A hold keeps unfinished events',
-    file: 'packages/core/src/level/upkeep/trim/trim-step.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/trim-step.ts',
     before: 'confirmed.length < changes.length',
     after: 'confirmed.length === 0',
     tests: [steps],
@@ -31,7 +31,7 @@ export const mutants: Mutant[] = [
   {
     name: 'retention trims a topic whose retention was lifted meanwhile',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim/retention-schedule.ts',
+    file: 'packages/core/src/level/plugins/removal/retention/retention-schedule.ts',
     before: ' && isSameRetention(record?.retention ?? null, retention)',
     after: ' && record !== undefined',
     tests: [steps],
@@ -39,7 +39,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a trim trusts a guessed commit that lacks its block',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim/commit-edit.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/commit-edit.ts',
     before: 'edit?.hasFirst !== true',
     after: 'edit === undefined',
     tests: [steps],
@@ -47,7 +47,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a deletion takes an event that arrives during its step',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim/trim-step.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/trim-step.ts',
     before: 'state.lastId === throughId && trimmed.sequence === state.lastSequence',
     after: 'state.lastId >= throughId',
     tests: [steps],
@@ -55,7 +55,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a deletion with ifUnused cancels an event that is scheduled during its step',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim/topic-remains.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/topic-remains.ts',
     before: 'this.#ifUnused && scheduled.length > 0',
     after: 'this.#ifUnused && scheduled.length < 0',
     tests: [steps],
@@ -63,7 +63,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a conditional deletion empties its topic before it deletes it',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/trim/delete-topic.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/delete-topic.ts',
     before: 'throughId: lastId - 1n',
     after: 'throughId: lastId',
     tests: [steps],
@@ -71,7 +71,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a late dead letter of the last event outlives its topic',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/level/upkeep/trim/delete-topic.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/delete-topic.ts',
     before: "status !== 'stopped')",
     after: "status === 'trimmed')",
     tests: [steps],
@@ -79,7 +79,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a shared step of trims has no bound',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/level/upkeep/trim/trim-queue.ts',
+    file: 'packages/core/src/level/plugins/removal/trim/trim-queue.ts',
     before: 'Math.min(share, room.blocks)',
     after: 'Math.max(share, deletesPerBatch * 2)',
     tests: [steps],
@@ -87,18 +87,18 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction counts the bytes of only one block of each topic',
     promise: 'Events do not change',
-    file: 'packages/core/src/level/upkeep/erasure/rewrite-steps.ts',
+    file: 'packages/core/src/level/plugins/removal/erasure/rewrite-steps.ts',
     before: '(removedOfTopics.get(topic) ?? 0) + removedBytes',
     after: 'removedBytes',
-    tests: ['packages/core/src/level/upkeep/erasure/rewrite-steps.test.ts'],
+    tests: ['packages/core/src/level/plugins/removal/erasure/rewrite-steps.test.ts'],
   },
   {
     name: 'steady removals postpone the erasure of files for ever',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/level/upkeep/space/erasures.ts',
+    file: 'packages/core/src/level/plugins/removal/space/erasures.ts',
     before: 'Math.min(compactionDelayMs, this.#latestMs - nowMs)',
     after: 'compactionDelayMs',
-    tests: ['packages/core/src/level/upkeep/space/deferred-work.int.test.ts'],
+    tests: ['packages/core/src/level/plugins/removal/space/deferred-work.int.test.ts'],
   },
   {
     name: 'a shared scan takes a cut-off range for a whole one',

@@ -13,7 +13,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/contract/consumer/running-handlers.ts',
     before: 'workerReturnMs, handlersEnded(handlers),',
     after: 'workerReturnMs, Promise.race([handlersEnded(handlers), 0]),',
-    tests: ['packages/core/src/level/consumer/handover/handover.test.ts'],
+    tests: ['packages/core/src/level/plugins/consumer/handover/handover.test.ts'],
     title: 'a replaced log waits',
   },
   {
@@ -50,10 +50,10 @@ export const mutants: Mutant[] = [
   {
     name: 'a worker gets events before the cursor counts it',
     promise: 'Ordered consumers keep the order',
-    file: 'packages/core/src/level/consumer/handover/returning-workers.ts',
+    file: 'packages/core/src/level/plugins/consumer/handover/returning-workers.ts',
     before: 'this.#missing + this.#raising > 0',
     after: 'this.#missing + this.#raising > 1',
-    tests: ['packages/core/src/level/consumer/handover/returning-workers.test.ts'],
+    tests: ['packages/core/src/level/plugins/consumer/handover/returning-workers.test.ts'],
   },
   {
     name: 'a failed owner waits for no handler',

@@ -34,7 +34,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a pack takes a small block for the merged one',
     promise: 'Damage is reported',
-    file: 'packages/core/src/level/upkeep/merges/pack-plan.ts',
+    file: 'packages/core/src/level/plugins/merges/pack-plan.ts',
     before: 'namedBlock(some[at]!,',
     after: 'namedBlock({ topic: some[at]!.topic, lastId: some[at]!.lastId },',
     tests: storedEntries,

@@ -1,7 +1,7 @@
 /** Bugs in the turns of jobs, and in `limitEach`, in the engine on abstract-level. */
 import type { Mutant } from '../mutant.js'
 
-const consumer = 'packages/core/src/level/consumer'
+const consumer = 'packages/core/src/level/plugins/consumer'
 const stored = { tests: [`${consumer}/limits/value-limits.slow.test.ts`] }
 const model = { tests: ['tests/model/model.e2e.test.ts'], title: 'a log in memory' }
 const conformance = (title: string): Pick<Mutant, 'tests' | 'title'> => ({
@@ -86,7 +86,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a reserved start does not count for the rate of its value',
     promise: 'Limits hold',
-    file: 'packages/core/src/level/limit/value-starts.ts',
+    file: 'packages/core/src/level/plugins/consumer/shared-limits/value-starts.ts',
     before: 'starts.left(nowMs) > value.starting',
     after: 'starts.left(nowMs) > 0',
     ...stored,
@@ -95,7 +95,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a restart forgets the last starts of a value',
     promise: 'Limits hold',
-    file: 'packages/core/src/level/limit/value-starts.ts',
+    file: 'packages/core/src/level/plugins/consumer/shared-limits/value-starts.ts',
     before: 'withStarts(recent, value.starting,',
     after: 'withStarts(recent, 0,',
     ...stored,
@@ -113,9 +113,9 @@ export const mutants: Mutant[] = [
   {
     name: 'short rates displace the starts of a long one',
     promise: 'Limits hold',
-    file: 'packages/core/src/level/limit/recent-starts.ts',
+    file: 'packages/core/src/level/plugins/consumer/shared-limits/recent-starts.ts',
     before: 'unused.sort((one, other) => one - other)',
     after: 'unused.sort((one, other) => other - one)',
-    tests: ['packages/core/src/level/limit/recent-starts.test.ts'],
+    tests: ['packages/core/src/level/plugins/consumer/shared-limits/recent-starts.test.ts'],
   },
 ]

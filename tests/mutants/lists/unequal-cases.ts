@@ -14,10 +14,10 @@ export const mutants: Mutant[] = [
   {
     name: 'one worker without a rate turns off the rate of all',
     promise: 'Limits hold',
-    file: 'packages/core/src/level/consumer/limits/value-limits.ts',
+    file: 'packages/core/src/level/plugins/consumer/limits/value-limits.ts',
     before: 'definitions.some(({ count }) => count !== undefined)',
     after: 'definitions.every(({ count }) => count !== undefined)',
-    tests: ['packages/core/src/level/consumer/limits/value-limits.slow.test.ts'],
+    tests: ['packages/core/src/level/plugins/consumer/limits/value-limits.slow.test.ts'],
     title: 'keep the strictest limit',
   },
   {
@@ -41,10 +41,10 @@ export const mutants: Mutant[] = [
   {
     name: 'an export from PostgreSQL gives an attempt to events that have had none',
     promise: 'A postponed event waits, and keeps its attempt',
-    file: 'packages/postgres/src/transfer/export-cursors.ts',
+    file: 'packages/postgres/src/backup/export-cursors.ts',
     before: 'if (sequence <= deliveredTo && count !== 1) attempts.set(sequence, count)',
     after: 'if (sequence <= deliveredTo && count > 1) attempts.set(sequence, count)',
-    tests: ['packages/postgres/src/transfer/move.int.test.ts'],
+    tests: ['packages/postgres/src/backup/move.int.test.ts'],
     title: 'gives no attempt',
   },
 ]

@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.js'
 const counts = { promise: 'The length of a queue is right', title: 'waiting events' }
 const inDirectory = {
   ...counts,
-  file: 'packages/core/src/level/backlog/waiting-count.ts',
+  file: 'packages/core/src/level/plugins/consumer/backlog/waiting-count.ts',
   tests: ['packages/core/conformance/memory-level.int.test.ts'],
 }
 const inPostgres = {
@@ -29,7 +29,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a directory counts the events of a retired query as waiting',
     ...inDirectory,
-    file: 'packages/core/src/level/backlog/cursor-filter.ts',
+    file: 'packages/core/src/level/plugins/consumer/backlog/cursor-filter.ts',
     before: 'waitMs > 0)',
     after: 'waitMs >= 0)',
   },

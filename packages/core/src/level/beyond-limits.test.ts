@@ -3,7 +3,7 @@ import { MemoryLevel } from 'memory-level'
 import { describe, expect, test } from 'vitest'
 import { appended } from '../../conformance/schedule-waits.js'
 import { noise, problemsOf, range, sequences } from '../../conformance/support.js'
-import { AttemptErrors } from './consumer/waiting/attempt-errors.js'
+import { AttemptErrors } from './plugins/consumer/waiting/attempt-errors.js'
 import { textOfError } from '../contract/consumer/dead-letter.js'
 import {
   ArgumentError,

@@ -1,7 +1,7 @@
 /** Tells whether a log is open and takes writes. Every operation checks this first. */
 import { GoetheError, closedError } from '../contract/errors.js'
 import type { ImportMeta } from './store/meta.js'
-import { runningImportError } from '../contract/transfer/transfer-rules.js'
+import { runningImportError } from '../contract/backup/transfer-rules.js'
 
 export class LogAccess {
   readonly #readOnly: (() => GoetheError) | undefined

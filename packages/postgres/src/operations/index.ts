@@ -13,7 +13,7 @@ import type { RemoteOperations } from './remote.js'
 import type { RemovalOperations } from './removals.js'
 import type { ReportOperations } from './reports.js'
 import type { ScheduleOperations } from './schedule.js'
-import type { TransferOperations } from './transfer.js'
+import type { TransferOperations } from './backup.js'
 
 export interface Operations
   extends

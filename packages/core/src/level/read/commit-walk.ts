@@ -5,7 +5,7 @@
  */
 import type { Block } from '../../contract/format/block.js'
 import type { CommitNames } from '../format/commit-names.js'
-import { guessCommit } from '../legacy/guessed-commits.js'
+import { guessCommit } from './guessed-commits.js'
 import { type TopicFilter, matches } from '../state/recent.js'
 import type { EventIndex, IndexedBlock, IndexedValue } from '../store/event-index.js'
 import { readBlock, readCommit } from '../store/indexed-reads.js'

@@ -11,7 +11,7 @@ import { type KeyRange, compareBytes, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'
 import type { StoreEntry } from './store-scan.js'
 import { decoded } from './stored-entry.js'
-import type { Deletion } from '../../contract/transfer/export-writer.js'
+import type { Deletion } from '../../contract/backup/export-writer.js'
 
 const keyStart = 'deleted:'
 const idDigits = 20

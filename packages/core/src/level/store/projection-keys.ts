@@ -7,7 +7,7 @@ import type { EventSpan } from './erasure-records.js'
 import { type KeyRange, compareBytes, within } from './keyspace.js'
 import type { Store } from './store.js'
 import type { ReadTopics } from '../../contract/api/read-api.js'
-import { reportConsumer, reportConsumerPrefix } from '../../contract/cursor/report-rules.js'
+import { reportConsumer, reportConsumerPrefix } from '../../contract/reports/report-rules.js'
 
 type Keyed = Pick<Store, 'keyspaces'>
 

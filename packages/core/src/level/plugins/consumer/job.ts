@@ -1,0 +1,69 @@
+import { LogEvent } from '../../../contract/api/log-event.js'
+import type { Task, TaskTest } from './progress/progress.js'
+
+/** An event on its way to its next delivery. It waits in one place at a time. */
+export interface Job {
+  task: Task
+  /** The number of the next delivery. */
+  attempt: number
+  /** True if its previous attempt may have ended with a crash of the worker. */
+  isSuspect: boolean
+  /** When a retry is due, in monotonic time. Undefined for a new event. */
+  dueMs: number | undefined
+  /** Its place among the jobs of its kind. A retry gets it when it becomes due. */
+  rank: number | undefined
+  /** Its value of `limitEach` when the group last saw the event. */
+  key: string | undefined
+  /** Undefined if the group must read the event again. */
+  event: LogEvent | undefined
+}
+
+/** A job whose event is in memory. */
+export interface NextDelivery extends Job {
+  event: LogEvent
+}
+
+/** The job of an event that no program has received, or whose attempt a restart has interrupted. */
+export function newJob(task: Task, attempt = 1): Job {
+  return {
+    task,
+    attempt,
+    isSuspect: false,
+    dueMs: undefined,
+    rank: task.sequence,
+    key: undefined,
+    event: undefined,
+  }
+}
+
+/** The job of an event that has failed, was postponed, or is a replayed dead letter. */
+export function retryJob(task: Task, attempt: number, dueMs: number, key?: string): Job {
+  return {
+    task: placeOf(task),
+    attempt,
+    isSuspect: false,
+    dueMs,
+    rank: undefined,
+    key,
+    event: undefined,
+  }
+}
+
+/** A job that nobody has begun, or whose worker has stopped, goes back to the place that it had. */
+export function returnedJob(job: Job, attempt = job.attempt): Job {
+  const { task, isSuspect, dueMs, rank, key } = job
+  return { task: placeOf(task), attempt, isSuspect, dueMs, rank, key, event: undefined }
+}
+
+/** Makes a delayed job due if `isOver` selects it, and returns whether it does. */
+export function endDelay(job: Job, isOver: TaskTest, nowMs: number): boolean {
+  if ((job.dueMs ?? 0) <= nowMs || !isOver(job.task)) return false
+  job.dueMs = nowMs
+  return true
+}
+
+/** A task without the payload, because many events may wait. */
+export function placeOf(task: Task): Task {
+  const { topic, id, sequence } = task
+  return task instanceof LogEvent ? { topic, id, sequence } : task
+}

@@ -1,0 +1,31 @@
+/** Earlier versions did not note where they put dead letters. A log that one of them has created is searched once. */
+import { Block } from '../../../../contract/format/block.js'
+import { idBytes } from '../../../../contract/format/record.js'
+import { letterNotes } from '../../../store/erasure-records.js'
+import { hexadecimalKey } from '../../../store/keyspace.js'
+import { lettersNotedOperation } from '../../../store/meta.js'
+import type { Store, StoreOperation } from '../../../store/store.js'
+import { decoded } from '../../../store/stored-entry.js'
+import { textOfBytes } from '../../../../contract/text/utf8.js'
+
+export async function hasLetterNotes(store: Store): Promise<boolean> {
+  return (await store.get(store.keyspaces.meta.key('letters'))) !== undefined
+}
+
+/** The notes to write. Undefined if the log has them already. */
+export async function earlierLetterNotes(store: Store): Promise<StoreOperation[] | undefined> {
+  if (await hasLetterNotes(store)) return undefined
+  const { events } = store.keyspaces
+  const notes = new Map<string, StoreOperation>()
+  for await (const [key, value] of store.scan(events.range())) {
+    const topic = textOfBytes(key, events.prefix.length, key.length - idBytes - 1)
+    const found = decoded(() => {
+      const { attributes } = Block.decode(topic, value)
+      return attributes?.hasMetadata === true ? letterNotes(store, topic, attributes.events()) : []
+    })
+    // Damage elsewhere must not prevent a deletion.
+    if (found instanceof Error) continue
+    for (const note of found) notes.set(hexadecimalKey(note.key as Uint8Array), note)
+  }
+  return [...notes.values(), lettersNotedOperation(store)]
+}

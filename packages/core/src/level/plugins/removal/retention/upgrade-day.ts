@@ -1,0 +1,63 @@
+/** The day for which late events stay once release 0.14 has last changed the log; see expired-backfills.ts. */
+import type { ReadOptions } from '../../../../contract/api/read-api.js'
+import { warnOfBackfill } from '../../../../contract/removal/expired-backfills.js'
+import type { RetentionTime } from '../../../../contract/removal/retention-time.js'
+import { isInOrder } from '../../../../contract/time/time-trims.js'
+import { type UpgradeMeta, upgradeOperation } from '../../../store/meta.js'
+import type { StoreOperation } from '../../../store/store.js'
+import type { TrimContext } from '../trim-context.js'
+import { unlessDamaged } from '../trim/aged-events.js'
+
+export class UpgradeDay {
+  readonly #log: object
+  readonly #time: RetentionTime
+  readonly #stored: UpgradeMeta | undefined
+  readonly #context: () => TrimContext
+  /** The day begins again at the next opening unless a write stores this. */
+  #unstored: UpgradeMeta | undefined
+  #hasWarned = false
+
+  constructor(
+    log: object,
+    time: RetentionTime,
+    stored: UpgradeMeta | undefined,
+    context: () => TrimContext,
+  ) {
+    this.#log = log
+    this.#time = time
+    this.#stored = stored
+    this.#context = context
+  }
+
+  /** Call it at the opening. `spanName` is that of the last span, if release 0.14 has written it. */
+  begin(spanName: string | undefined): void {
+    const stored = this.#stored
+    if (stored !== undefined && (spanName === undefined || spanName === stored.spanName)) return
+    this.#unstored = { at: this.#time.noteUpgrade(), spanName: spanName ?? '' }
+  }
+
+  /** Store the start of a day that has begun at this opening. */
+  operations(): StoreOperation[] {
+    return this.#unstored ? [upgradeOperation(this.#context().store, this.#unstored)] : []
+  }
+
+  noteStored(): void {
+    this.#unstored = undefined
+  }
+
+  /** During the day, the first call names those of the topics that lose events earlier. */
+  async warnOnce(topics: Iterable<string>, isInterrupted: () => boolean): Promise<void> {
+    const upgradedAt = this.#time.recentUpgrade
+    if (upgradedAt === undefined || this.#hasWarned) return
+    const { byTime, states, readPeriod } = this.#context()
+    for (const topic of topics) {
+      if (isInterrupted()) return
+      if (await isInOrder(byTime.lists, topic).catch(unlessDamaged)) continue
+      const ageMs = (await states.load(topic)).record?.retention?.ageMs
+      if (ageMs === undefined) continue
+      const read = (options: ReadOptions) => readPeriod(topic, options)
+      await warnOfBackfill(this.#log, { topic, ageMs, read }, upgradedAt)
+    }
+    this.#hasWarned = true
+  }
+}
