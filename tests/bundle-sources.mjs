@@ -44,7 +44,7 @@ const changeableLimits = {
   name: 'changeable-limits',
   setup({ onLoad }) {
     onLoad(
-      { filter: /(core|postgres)[/\\]src[/\\](\w+[/\\])?(tuning|limits)\.ts$/ },
+      { filter: /(core|postgres)[/\\]src[/\\](\w+[/\\])*(tuning|limits)\.ts$/ },
       async ({ path }) => {
         const source = await readFile(path, 'utf8')
         const names = source.match(/(?<=^export const )\w+/gm)?.join()

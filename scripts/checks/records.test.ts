@@ -40,8 +40,7 @@ test('each row is filled, and each limit that it names exists', () => {
   expect(page).not.toMatch(/\|[ ]*\|/)
   const source = [
     'packages/core/src/contract/limits.ts',
-    'packages/core/src/contract/tuning.ts',
-    'packages/core/src/level/tuning.ts',
+    ...sourcesIn('core/src').filter((path) => path.endsWith('/tuning.ts')),
   ]
     .map(read)
     .join('')

@@ -1,12 +1,7 @@
 /** Small limits, so that a short log has packs and reuses memory. */
-import * as limits from '../../packages/core/src/level/tuning.js'
+import { setTuning, usualTuning } from '../engine-tuning.js'
 
-type Limits = Record<keyof typeof limits, number>
-
-// bundle-sources.mjs adds the function.
-const { setLimits, ...usual } = limits as unknown as Limits & { setLimits(all: Limits): void }
-
-const small: Partial<Limits> = {
+const small: Partial<Record<keyof typeof usualTuning, number>> = {
   mergedBlocks: 12,
   mergedBlocksMax: 12,
   mergedBlocksMin: 4,
@@ -22,5 +17,5 @@ const small: Partial<Limits> = {
 
 /** Sets the limits of all logs in this process. */
 export function useSmallLimits(areSmall: boolean): void {
-  setLimits(areSmall ? { ...usual, ...small } : usual)
+  setTuning(areSmall ? small : usualTuning)
 }

@@ -1,6 +1,6 @@
 import type { Receipt } from '../src/contract/api/append-api.js'
 import { blockHeaderBytes, payloadBytesInBlock } from '../src/contract/format/block.js'
-import { blockBytesMax } from '../src/level/tuning.js'
+import { blockBytesMax } from '../src/level/append/tuning.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import {

@@ -5,7 +5,7 @@ import { EventLog, type GoetheError } from '@goethe/core'
 import { Block } from '@goethe/core/internal'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { mergedBlocks, unmergedBlocks } from '../../core/src/level/tuning.js'
+import { mergedBlocks, unmergedBlocks } from '../../core/src/level/plugins/merges/tuning.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { logDatabase } from './index.js'
 

@@ -1,4 +1,4 @@
-/** Each test crosses a constant of `limits.ts` or `tuning.ts` that is too large for the conformance suite, or only ours. */
+/** Each test crosses a constant of `limits.ts` or of a `tuning.ts` that is too large for the conformance suite, or only ours. */
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, test } from 'vitest'
 import { appended } from '../../conformance/schedule-waits.js'
@@ -32,7 +32,8 @@ import {
   foldedAtOnceMax,
   headTopicsMax,
 } from '../contract/tuning.js'
-import { deletesPerBatch, dueBytesMax } from './tuning.js'
+import { deletesPerBatch } from './plugins/tuning.js'
+import { dueBytesMax } from './plugins/schedule/tuning.js'
 import { appendAt } from '../../conformance/arrivals.js'
 
 const hour = 3_600_000_000_000n

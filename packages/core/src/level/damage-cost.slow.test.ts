@@ -11,6 +11,7 @@ import type { EventLog as Log, GoetheError, LogEvent, ReadOptions } from '../ind
 import { views } from './store/database.js'
 import { type Keyspace, keyspaces } from './store/keyspace.js'
 import { manualClock } from '../testing.js'
+import { tuningFiles } from '../../tests-support/tuning-files.js'
 
 /** Tiny limits, so that a short log has merged blocks and sections of labels. */
 const limits = {
@@ -26,10 +27,11 @@ const limits = {
   scannedEventsMax: 30,
 }
 vi.resetModules()
-vi.doMock('./tuning.js', async (original) => ({ ...(await original<object>()), ...limits }))
+for (const file of tuningFiles)
+  vi.doMock(file, async (original) => ({ ...(await original<object>()), ...limits }))
 const { EventLog } = await import('./event-log.js')
 afterAll(() => {
-  vi.doUnmock('./tuning.js')
+  for (const file of tuningFiles) vi.doUnmock(file)
   vi.resetModules()
 })
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { FaultyLevel, until } from '../../tests-support/faulty-level.js'
 import { assertCode } from '../../tests-support/assert-code.js'
 import { EventLog, GoetheError } from '../index.js'
-import { commitAheadBytesMin } from './tuning.js'
+import { commitAheadBytesMin } from './append/tuning.js'
 import { manualClock } from '../testing.js'
 
 const one = new Uint8Array([1])

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { tempFolder } from '../../tests-support/temp-folder.js'
 import { EventLog, type LogEvent } from '../index.js'
 import { recentBytesMaxDefault } from '../contract/limits.js'
-import { readAheadBytes } from './tuning.js'
+import { readAheadBytes } from './store/tuning.js'
 
 it('bounds the memory that a slow tail costs', async () => {
   await using folder = await tempFolder()

@@ -1,7 +1,7 @@
 import { EventLog } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect, it, vi } from 'vitest'
-import { mergedBlocks, unmergedBlocks } from '../../../core/src/level/tuning.js'
+import { mergedBlocks, unmergedBlocks } from '../../../core/src/level/plugins/merges/tuning.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { logDatabase } from '../index.js'
 

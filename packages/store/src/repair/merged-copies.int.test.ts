@@ -5,20 +5,22 @@ import { manualClock } from '@goethe/core/testing'
 import { afterAll, beforeEach, expect, it, vi } from 'vitest'
 import { copyRunning } from '../../../core/tests-support/copy-running.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { tuningFiles } from '../../../core/tests-support/tuning-files.js'
 
 vi.resetModules()
-vi.doMock('../../../core/src/level/tuning.js', async (original) => ({
-  ...(await original<object>()),
-  mergedBlocks: 40,
-  mergedBlocksMax: 40,
-  unmergedBlocks: 1,
-}))
+for (const file of tuningFiles)
+  vi.doMock(file, async (original) => ({
+    ...(await original<object>()),
+    mergedBlocks: 40,
+    mergedBlocksMax: 40,
+    unmergedBlocks: 1,
+  }))
 const { EventLog } = await import('@goethe/core')
 const { repairLog } = await import('../index.js')
 const { contentOf, databaseAt, filesIn, spoil } =
   await import('../../tests-support/repair-sample.js')
 afterAll(() => {
-  vi.doUnmock('../../../core/src/level/tuning.js')
+  for (const file of tuningFiles) vi.doUnmock(file)
   vi.resetModules()
 })
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { range } from '../../../conformance/support.js'
 import { EventLog } from '../../level/event-log.js'
 import { comparedTermsMax } from '../tuning.js'
-import { scannedEventsMax } from '../../level/tuning.js'
+import { scannedEventsMax } from '../../level/read/tuning.js'
 import { checkQuery } from './event-query.js'
 
 const unused = range(0, comparedTermsMax).map((at) => ({ tags: ['all', `unused:${at}`] }))

@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, test, vi } from 'vitest'
 import { EventLog } from '../event-log.js'
-import { conflictReadsMax } from '../tuning.js'
+import { conflictReadsMax } from './tuning.js'
 import { Readers } from '../read/readers.js'
 
 test.for(['keys', 'conditions'])(

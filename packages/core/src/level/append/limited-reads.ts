@@ -1,4 +1,4 @@
-import { conflictReadsMax } from '../tuning.js'
+import { conflictReadsMax } from './tuning.js'
 
 /** Lets only a few reads run at a time. Their order does not matter, because a commit waits for all of them. */
 export function limitedReads<Query, Found>(

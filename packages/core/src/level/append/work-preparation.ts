@@ -4,7 +4,7 @@
  */
 import type { AppendPart } from '../../contract/append/append-part.js'
 import type { Conflicts } from './conflicts.js'
-import { topicLoadsMax } from '../tuning.js'
+import { topicLoadsMax } from './tuning.js'
 import { type ProducerStates, producerName } from '../state/producer-states.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Work } from './work.js'

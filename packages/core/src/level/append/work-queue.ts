@@ -5,7 +5,7 @@
  */
 import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
 import { abortedError } from '../../contract/errors.js'
-import { commitBytesMax } from '../tuning.js'
+import { commitBytesMax } from './tuning.js'
 import type { Work } from './work.js'
 
 export class WorkQueue {

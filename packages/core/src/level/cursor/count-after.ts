@@ -3,7 +3,7 @@ import type { CheckedSelector, CheckedTopics } from '../../contract/arguments/po
 import type { DamagedRange } from '../../contract/errors.js'
 import type { Block } from '../../contract/format/block.js'
 import { lagStepBytes } from '../../contract/limits.js'
-import { lagCommitsMax } from '../tuning.js'
+import { lagCommitsMax } from './tuning.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { blockAt } from '../store/stored-entry.js'

@@ -5,7 +5,7 @@
 import { newCursor } from '../../contract/format/cursor-entry.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { BoundedMap } from '../../contract/support/bounded-map.js'
-import { cursorStatesMax } from '../tuning.js'
+import { cursorStatesMax } from './tuning.js'
 import type { CursorState, StoredCursors } from './stored-cursors.js'
 
 export class CursorCache {

@@ -3,7 +3,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { FaultyLevel } from '../../../tests-support/faulty-level.js'
 import { EventLog } from '../../index.js'
-import { cursorStatesMax } from '../tuning.js'
+import { cursorStatesMax } from './tuning.js'
 
 const payload = new Uint8Array([1])
 

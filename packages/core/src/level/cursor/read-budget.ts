@@ -4,7 +4,7 @@
  */
 import { GoetheError, isGoetheError } from '../../contract/errors.js'
 import { eventBytesMaxDefault, lagStepBytes } from '../../contract/limits.js'
-import { readAheadBytes } from '../tuning.js'
+import { readAheadBytes } from '../store/tuning.js'
 import type { Store } from '../store/store.js'
 import { type Reads, withReads } from '../store/store-views.js'
 import type { CursorContext } from './cursor-context.js'

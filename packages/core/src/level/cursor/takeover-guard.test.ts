@@ -5,7 +5,7 @@ import { checkCursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { EventLog } from '../event-log.js'
 import { lineageOf } from '../../contract/history/lineage.js'
 import { manualClock } from '../../testing.js'
-import { removedRangesMax } from '../tuning.js'
+import { removedRangesMax } from './tuning.js'
 import { TakeoverGuard } from './takeover-guard.js'
 
 const notFound = { code: 'GOETHE_EVENT_NOT_FOUND' }

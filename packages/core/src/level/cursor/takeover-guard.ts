@@ -11,7 +11,7 @@ import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { IdSpan } from '../format/pack.js'
 import { type Lineage, includes } from '../../contract/history/lineage.js'
 import { BoundedMap } from '../../contract/support/bounded-map.js'
-import { cursorStatesMax, removedRangesMax } from '../tuning.js'
+import { cursorStatesMax, removedRangesMax } from './tuning.js'
 
 interface GuardContext {
   /** False without a bucket, and in a cluster, which never takes back what a reader has seen. */

@@ -5,6 +5,7 @@ import { assertForSeeds, randomTimeout } from '../../../tests-support/seeds.js'
 import type { EventQuery, EventQueryItem } from '../../contract/api/read-api.js'
 import type { EventLog as EventLogClass } from '../event-log.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
+import { tuningFiles } from '../../../tests-support/tuning-files.js'
 
 /** Tiny limits, so that a short log has sections of all levels, frequent labels and long topics. */
 const limits = {
@@ -24,12 +25,13 @@ let EventLog: typeof EventLogClass
 
 beforeAll(async () => {
   vi.resetModules()
-  vi.doMock('../tuning.js', async (original) => ({ ...(await original<object>()), ...limits }))
+  for (const file of tuningFiles)
+    vi.doMock(file, async (original) => ({ ...(await original<object>()), ...limits }))
   ;({ EventLog } = await import('../event-log.js'))
 })
 
 afterAll(() => {
-  vi.doUnmock('../tuning.js')
+  for (const file of tuningFiles) vi.doUnmock(file)
   vi.resetModules()
 })
 

@@ -1,6 +1,6 @@
 /** Distributes the labels of a section over its parts. */
 import { type Postings, rangeMark } from './label-records.js'
-import { frequentBlocksMin, labelsPerPart } from '../tuning.js'
+import { frequentBlocksMin, labelsPerPart } from './tuning.js'
 
 /** The number of bits of a hash that select a part, so that parts have about the same size. */
 export function partBitsFor(labels: number): number {

@@ -2,7 +2,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { GoetheError } from '../../contract/errors.js'
 import { EventLog } from '../../index.js'
-import { jobRetryMsMax, leftoversDelayMs } from '../tuning.js'
+import { jobRetryMsMax, leftoversDelayMs } from './tuning.js'
 import { manualClock } from '../../testing.js'
 import { BackgroundJob } from './background-job.js'
 

@@ -2,7 +2,7 @@
 import type { Clock } from '../../contract/clock.js'
 import { GoetheError, isGoetheError } from '../../contract/errors.js'
 import { doubledMs } from '../../contract/support/backoff.js'
-import { jobRetryMsMax } from '../tuning.js'
+import { jobRetryMsMax } from './tuning.js'
 
 export interface JobContext {
   clock: Clock

@@ -3,7 +3,7 @@ import { Block, blockOffsets } from '../../contract/format/block.js'
 import { partsOf } from '../../contract/format/block-parts.js'
 import { BlockRange } from '../../contract/format/block-range.js'
 import { uint64LittleEndian } from '../../contract/format/fixed-integers.js'
-import { cachedResultBytesMax } from '../tuning.js'
+import { cachedResultBytesMax } from './tuning.js'
 import type { TopicPlace } from './topic-scan.js'
 
 const noBytes = new Uint8Array(0)

@@ -10,7 +10,7 @@ import { type TopicFilter, matches } from '../state/recent.js'
 import type { EventIndex, IndexedBlock, IndexedValue } from '../store/event-index.js'
 import { readBlock, readCommit } from '../store/indexed-reads.js'
 import type { Store } from '../store/store.js'
-import { pageTopicsMax, shortReadBlocksMax, smallBlockBytes } from '../tuning.js'
+import { pageTopicsMax, shortReadBlocksMax, smallBlockBytes } from './tuning.js'
 import type { BlockCache } from './block-cache.js'
 import type { Page } from './page.js'
 

@@ -6,7 +6,7 @@ import type { CommitNames } from '../format/commit-names.js'
 import type { IndexedBlock } from '../store/event-index.js'
 import { probeCommit } from '../store/indexed-reads.js'
 import type { Store } from '../store/store.js'
-import { blocksPerEntryMax } from '../tuning.js'
+import { blocksPerEntryMax } from '../append/tuning.js'
 
 /** Finds the entry that should name a block. Undefined if no guess is right. */
 export function guessCommit(store: Store, block: IndexedBlock): CommitNames | undefined {

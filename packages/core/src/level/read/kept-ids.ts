@@ -4,7 +4,7 @@ import { type TopicRecord, decodeTopicRecord } from '../../contract/format/topic
 import type { TopicStates } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
-import { knownOrdersMax } from '../tuning.js'
+import { knownOrdersMax } from '../times/tuning.js'
 import { firstKeptId } from '../state/first-kept-id.js'
 
 export class KeptIds {

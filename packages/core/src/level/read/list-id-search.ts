@@ -10,7 +10,7 @@ import { readPages } from '../times/section-reads.js'
 import type { StoredTimes } from '../times/stored-times.js'
 import { countBelow, entryWords, keyWords, putKey, wordsOfId } from '../times/time-pages.js'
 import type { Section } from '../times/time-records.js'
-import { pagesAtATime } from '../tuning.js'
+import { pagesAtATime } from './tuning.js'
 import type { KeptIds } from './kept-ids.js'
 
 export class ListIdSearch {

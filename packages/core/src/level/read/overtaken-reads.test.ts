@@ -3,7 +3,7 @@ import { MemoryLevel } from 'memory-level'
 import { describe, expect, it, vi } from 'vitest'
 import { FaultyLevel, holdNextWrite } from '../../../tests-support/faulty-level.js'
 import { EventLog, type LogEvent, type ReadOptions } from '../../index.js'
-import { shortTopicEventsMax } from '../tuning.js'
+import { shortTopicEventsMax } from '../state/tuning.js'
 import { manualClock } from '../../testing.js'
 
 // A block may begin with trimmed events. Only the topic's record tells, and a deletion removes it.

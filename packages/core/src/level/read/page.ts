@@ -5,7 +5,7 @@
 import { Block } from '../../contract/format/block.js'
 import { BlockRange } from '../../contract/format/block-range.js'
 import { loneBlockBytes } from '../state/topic-state.js'
-import { pageBytesMax, shortReadBlocksMax, smallStepBytes } from '../tuning.js'
+import { pageBytesMax, shortReadBlocksMax, smallStepBytes } from './tuning.js'
 import type { DirectRead } from './direct-scan.js'
 import type { TopicWalk } from './topic-walk.js'
 

@@ -5,7 +5,7 @@
 import type { CheckedTopics } from '../../contract/arguments/position.js'
 import type { BlockRange } from '../../contract/format/block-range.js'
 import { isPromise } from '../../contract/support/kinds.js'
-import { pagedEventsMax } from '../tuning.js'
+import { pagedEventsMax } from './tuning.js'
 import { type DirectRead, rangesUpTo } from './direct-scan.js'
 import type { Pages } from './pages.js'
 import type { Renewal } from './renewal.js'

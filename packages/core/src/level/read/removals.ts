@@ -13,7 +13,7 @@ import {
   textOfCompleteness,
 } from '../../contract/history/completeness.js'
 import { isBytes } from '../../contract/support/kinds.js'
-import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
+import { removalSelectorsMax, removalTopicsMax } from './tuning.js'
 import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ErasedTopics } from '../state/erased-topics.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'

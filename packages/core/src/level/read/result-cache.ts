@@ -11,7 +11,7 @@ import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ByteCache } from '../byte-cache.js'
 import type { Store } from '../store/store.js'
-import { notedLoadsMax } from '../tuning.js'
+import { notedLoadsMax } from './tuning.js'
 import { CachedResult } from './cached-result.js'
 
 /** The share of `cacheBytesMax` for results. A log that caches none leaves that share to the label index. */

@@ -4,7 +4,7 @@ import { EventLog } from '../event-log.js'
 import type { TopicState } from '../state/topic-state.js'
 import { views } from '../store/database.js'
 import { appendId, keyspaces } from '../store/keyspace.js'
-import { scannedTopicBytes } from '../tuning.js'
+import { scannedTopicBytes } from './tuning.js'
 import { SearchCost } from './search-cost.js'
 import type { BlockScan } from './topic-scan.js'
 

@@ -4,7 +4,7 @@
  * at most about twice as much as the cheaper of the two ways. All costs are estimates, in bytes to read.
  */
 import type { TopicState } from '../state/topic-state.js'
-import { scannedTopicBytes } from '../tuning.js'
+import { scannedTopicBytes } from './tuning.js'
 import type { BlockScan } from './topic-scan.js'
 
 /** What a scan pays for an event beyond its payload. */

@@ -1,5 +1,5 @@
 import type { BlockRange } from '../../contract/format/block-range.js'
-import { blockCostBytes, smallStepBytes } from '../tuning.js'
+import { blockCostBytes, smallStepBytes } from './tuning.js'
 
 /**
  * Tells how many entries the next step of a scan reads. A reader may stop at any event, so a step costs at most twice

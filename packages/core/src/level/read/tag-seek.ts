@@ -24,7 +24,7 @@ import type { Store } from '../store/store.js'
 import { type DatedEvent, byTime, countBefore, listHash } from '../times/listed-event.js'
 import type { StoredTimes } from '../times/stored-times.js'
 import { countBelow, entryWords, keyWords, putKey } from '../times/time-pages.js'
-import { conflictPostingsMax } from '../tuning.js'
+import { conflictPostingsMax } from '../store/tuning.js'
 import { keptIdOf } from './kept-ids.js'
 
 interface SeekContext {

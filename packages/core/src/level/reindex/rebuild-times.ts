@@ -7,7 +7,7 @@ import { trailingId } from '../store/keyspace.js'
 import { type ListedEvent, listedEventsOf } from '../times/listed-event.js'
 import { newSection } from '../times/new-section.js'
 import { lastIdOperations } from '../times/time-records.js'
-import { notedEntriesMax } from '../tuning.js'
+import { notedEntriesMax } from '../times/tuning.js'
 
 export async function rebuildTimes(
   batch: BatchWriter,

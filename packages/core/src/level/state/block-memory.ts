@@ -2,7 +2,7 @@
  * Uses the memory of written blocks again. Fresh memory has to be cleared, is not in the processor's cache, and
  * causes garbage collections. For large events, that is a fifth of the time of an append.
  */
-import { reusedBlockBytesMin, reusedBytesMax } from '../tuning.js'
+import { reusedBlockBytesMin, reusedBytesMax } from './tuning.js'
 
 const sharedBytes = 16 * 1024
 const smallBytes = 1024

@@ -5,7 +5,7 @@
  */
 import type { EventAttributes } from '../../contract/api/event-attributes.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
-import { labelAgesMax } from '../tuning.js'
+import { labelAgesMax } from './tuning.js'
 
 interface NotedBlock {
   readonly firstId: bigint

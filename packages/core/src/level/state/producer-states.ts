@@ -1,4 +1,4 @@
-import { producerStatesMax } from '../tuning.js'
+import { producerStatesMax } from './tuning.js'
 import { LoadedStates } from './loaded-states.js'
 import { ProducerResults } from '../../contract/format/producers.js'
 import type { Store } from '../store/store.js'

@@ -1,6 +1,6 @@
 import type { Block } from '../../contract/format/block.js'
 import { GoetheError } from '../../contract/errors.js'
-import { recentCommitsMax } from '../tuning.js'
+import { recentCommitsMax } from './tuning.js'
 
 /** The events of one commit. */
 interface RecentCommit {

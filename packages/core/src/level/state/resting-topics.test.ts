@@ -2,7 +2,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, it, vi } from 'vitest'
 import { nothingTrimmed } from '../../contract/format/topic-record.js'
 import { Store } from '../store/store.js'
-import { topicStatesMax } from '../tuning.js'
+import { topicStatesMax } from './tuning.js'
 import { RestingTopics, type TopicFacts } from './resting-topics.js'
 import { TopicStates } from './topic-state.js'
 

@@ -12,7 +12,7 @@ import {
   shortTopicBytesMax,
   shortTopicEventsMax,
   topicStatesMax,
-} from '../tuning.js'
+} from './tuning.js'
 import { LoadedStates } from './loaded-states.js'
 import { RestingTopics } from './resting-topics.js'
 import { beyondAllIds } from '../../contract/arguments/position.js'

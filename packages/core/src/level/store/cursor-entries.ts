@@ -7,7 +7,7 @@ import { encodeDelta, headOf, unsettledRows, withDeltas } from '../format/cursor
 import { decodeCursor, encodeCursor } from '../../contract/format/cursor-entry.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { RecordError } from '../../contract/format/record.js'
-import { deltaBytesPerRowMax, deltaEntryBytes, deltasMax } from '../tuning.js'
+import { deltaBytesPerRowMax, deltaEntryBytes, deltasMax } from './tuning.js'
 import { type KeyRange, type Keyspaces, compareBytes, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'
 import { decoded, reading } from './stored-entry.js'

@@ -5,7 +5,7 @@
 import { isOwnTopic } from '../../contract/format/own-records.js'
 import { RecordReader, RecordWriter } from '../../contract/format/record.js'
 import { deletionNoteMs } from '../../contract/limits.js'
-import { expiredNotesPerDeletion } from '../tuning.js'
+import { expiredNotesPerDeletion } from './tuning.js'
 import { bytesOfText } from '../../contract/text/utf8.js'
 import { type KeyRange, compareBytes, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'

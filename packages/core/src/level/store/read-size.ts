@@ -1,4 +1,4 @@
-import { readAheadBlocks, readAheadBytes } from '../tuning.js'
+import { readAheadBlocks, readAheadBytes } from './tuning.js'
 
 /** Number of entries in the first read, before their size is known. */
 const firstEntries = 8

@@ -1,5 +1,5 @@
 import { isBytes } from '../../contract/support/kinds.js'
-import { snapshotDelayBytesMax } from '../tuning.js'
+import { snapshotDelayBytesMax } from './tuning.js'
 import type { Keyspaces } from './keyspace.js'
 
 type Operations = readonly {

@@ -3,7 +3,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import type { Database } from './database.js'
 import { appendId, compareBytes, keyspaces } from './keyspace.js'
-import { compactionBytesMax } from '../tuning.js'
+import { compactionBytesMax } from './tuning.js'
 import type { EmptyRange } from './removed-events.js'
 import { StoreCompaction } from './store-compaction.js'
 

@@ -3,7 +3,7 @@
  * bytes when it rewrites their files, which it does by itself only when other entries are written.
  */
 import { type Database, type DatabaseSnapshot, views } from './database.js'
-import { compactionBytesMax } from '../tuning.js'
+import { compactionBytesMax } from './tuning.js'
 import { idBytes } from '../../contract/format/record.js'
 import type { EmptyRange } from './removed-events.js'
 

@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { EventLog } from '../../index.js'
-import { readAheadBytes } from '../tuning.js'
+import { readAheadBytes } from './tuning.js'
 import { Store } from './store.js'
 
 it('reads about as many bytes at a time, also from a store that knows no bound of its own', async () => {

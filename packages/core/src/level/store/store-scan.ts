@@ -11,7 +11,7 @@ import {
   readViews,
 } from './database.js'
 import type { KeyRange } from './keyspace.js'
-import { readAheadBytes } from '../tuning.js'
+import { readAheadBytes } from './tuning.js'
 import { ReadSize } from './read-size.js'
 import { throwReadError } from './store-errors.js'
 import type { OpenReads, ReadGeneration } from './open-reads.js'

@@ -1,6 +1,6 @@
 /** A lock for all tabs and workers of an origin. The browser frees it when its page closes, reloads or crashes. */
 import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
-import { tabLockWaitMs } from '../tuning.js'
+import { tabLockWaitMs } from './tuning.js'
 
 export type Unlock = () => void
 

@@ -2,7 +2,7 @@
  * A snapshot for a database that has none. Before each write, the log saves the values that the write will replace.
  * A read asks the database first and the saved values afterwards, so it undoes every write that it may have seen.
  */
-import { undoBytesMax } from '../tuning.js'
+import { undoBytesMax } from './tuning.js'
 import {
   type Database,
   type DatabaseIterator,

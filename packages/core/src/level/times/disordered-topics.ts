@@ -2,7 +2,7 @@
 import type { CheckedTopics } from '../../contract/arguments/position.js'
 import { mergedTopicsMax } from '../../contract/tuning.js'
 import type { Store } from '../store/store.js'
-import { knownOrdersMax, knownPrefixesMax } from '../tuning.js'
+import { knownOrdersMax, knownPrefixesMax } from './tuning.js'
 import { lastIdKey, topicOfLastIdKey } from './time-records.js'
 
 export class DisorderedTopics {

@@ -12,7 +12,7 @@ import { RecordError, RecordReader, RecordWriter } from '../../contract/format/r
 import { packRows, unpackRows } from '../format/packed-rows.js'
 import type { Keyspace } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
-import { timePageEntries } from '../tuning.js'
+import { timePageEntries } from './tuning.js'
 import { type DatedEvent, logList } from './listed-event.js'
 import { type Section, type SectionName, pageKey, sectionOperation } from './time-records.js'
 

@@ -27,7 +27,7 @@ import type { InstanceOptions } from '../../../contract/consumer/consumer-option
 import { GroupDeliveries } from './delivery/group-deliveries.js'
 import { GroupLimits } from './limits/group-limits.js'
 import { Handover } from './handover/handover.js'
-import { deliveriesPerTurn } from '../../tuning.js'
+import { deliveriesPerTurn } from './tuning.js'
 import type { GroupContext } from './group-context.js'
 import type { CheckedPosition } from '../../../contract/arguments/position.js'
 import { UnsettledEvents } from './waiting/unsettled-events.js'

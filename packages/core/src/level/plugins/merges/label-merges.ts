@@ -6,13 +6,13 @@
  */
 import type { Committer } from '../../append/committer.js'
 import { queueBytesPerPayload } from '../../../contract/limits.js'
+import { deletesPerBatch } from '../tuning.js'
 import {
-  deletesPerBatch,
   recentLabelBlocksMax,
   recentLabelsMax,
   sectionLevelMax,
   sectionsPerLevel,
-} from '../../tuning.js'
+} from './tuning.js'
 import type { LabelIndex } from '../../labels/label-index.js'
 import {
   type Postings,

@@ -4,13 +4,8 @@ import { encodeEvents } from '../../../contract/format/block-parts.js'
 import { type BlockName, encodeCommit } from '../../format/commit-record.js'
 import { intervalStart } from '../../format/time-index-entry.js'
 import { encodeIds } from '../../../contract/format/merged-ids.js'
-import {
-  blockBytesMax,
-  labelledBlockBytesMax,
-  mergedBlocksMin,
-  mergedBytesMax,
-  mergedNamesMax,
-} from '../../tuning.js'
+import { blockBytesMax, labelledBlockBytesMax } from '../../append/tuning.js'
+import { mergedBlocksMin, mergedBytesMax, mergedNamesMax } from './tuning.js'
 import { type Keyspaces, appendId } from '../../store/keyspace.js'
 import type { StoreOperation } from '../../store/store.js'
 import { replaceBlock } from './rewrites.js'

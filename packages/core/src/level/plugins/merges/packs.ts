@@ -5,7 +5,7 @@
 import type { Committer } from '../../append/committer.js'
 import { type IdSpan, encodePack } from '../../format/pack.js'
 import { RecordWriter } from '../../../contract/format/record.js'
-import { packedPercentMax, repackDelayMs } from '../../tuning.js'
+import { packedPercentMax, repackDelayMs } from './tuning.js'
 import { BackgroundJob, type JobContext } from '../background-job.js'
 import type { Rewrites } from './rewrites.js'
 import { replacing } from '../../store/database.js'

@@ -2,7 +2,7 @@
 import type { StoreOperation } from '../../store/store.js'
 import { replacing } from '../../store/database.js'
 import { Serial } from '../../../contract/support/serial.js'
-import { deletesPerBatch } from '../../tuning.js'
+import { deletesPerBatch } from '../tuning.js'
 
 /** A search of retention costs about as much as so many blocks, apart from those that it scans. */
 const blocksPerSearch = 8

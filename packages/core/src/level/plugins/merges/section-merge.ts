@@ -12,7 +12,7 @@ import {
   wordsOfId,
 } from '../../times/time-pages.js'
 import type { Section } from '../../times/time-records.js'
-import { pagesAtATime } from '../../tuning.js'
+import { pagesAtATime } from '../../read/tuning.js'
 
 export class SectionMerge {
   /** The section that was read last. After a failure, it is the damaged one. */

@@ -32,14 +32,9 @@ import {
   sectionNameOf,
   sectionOperation,
 } from '../../times/time-records.js'
-import {
-  deletesPerBatch,
-  mergedTimeSections,
-  notedEntriesMax,
-  removedEventsShare,
-  sectionEntriesMax,
-  timeNotesMax,
-} from '../../tuning.js'
+import { deletesPerBatch } from '../tuning.js'
+import { mergedTimeSections, removedEventsShare, sectionEntriesMax } from './tuning.js'
+import { notedEntriesMax, timeNotesMax } from '../../times/tuning.js'
 import { BackgroundJob, type JobContext } from '../background-job.js'
 import type { Rewrites } from './rewrites.js'
 import { SectionMerge } from './section-merge.js'

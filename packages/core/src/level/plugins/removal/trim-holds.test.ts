@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { EventLog } from '../../event-log.js'
-import { deletesPerBatch } from '../../tuning.js'
+import { deletesPerBatch } from '../tuning.js'
 
 it('a trim respects a cursor that begins to keep events meanwhile', async () => {
   const database = new MemoryLevel()

@@ -23,7 +23,7 @@ import {
   dueConditionsMsMax,
   dueEventsMax,
   dueTermsMax,
-} from '../../tuning.js'
+} from './tuning.js'
 import type { TopicStates } from '../../state/topic-state.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import { decoded, reading } from '../../store/stored-entry.js'

@@ -11,7 +11,7 @@ import {
   dueEventsMax,
   dueTermsMax,
   sortedWaitingMax,
-} from '../../tuning.js'
+} from './tuning.js'
 import type { EventLogOptions } from '../../options.js'
 import { Readers } from '../../read/readers.js'
 import { bytesOfText } from '../../../contract/text/utf8.js'

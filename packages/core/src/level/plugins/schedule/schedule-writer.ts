@@ -17,7 +17,7 @@ import {
   featuresToWait,
 } from '../../../contract/format/waiting-record.js'
 import { scheduleTimeMsMax } from '../../../contract/limits.js'
-import { waitingReadsMax } from '../../tuning.js'
+import { waitingReadsMax } from './tuning.js'
 import { mapped } from '../../../contract/support/mapped.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import type { StoreFormat } from '../../store/store-format.js'

@@ -1,6 +1,7 @@
 /** Removes many scheduled events, for a redaction or the deletion of a topic. */
 import type { Committer } from '../../append/committer.js'
-import { deletesPerBatch, dueBytesMax } from '../../tuning.js'
+import { deletesPerBatch } from '../tuning.js'
+import { dueBytesMax } from './tuning.js'
 import type { SharedScans } from '../../store/shared-scans.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import {

@@ -3,7 +3,8 @@ import { type BlockName, encodeCommit } from '../../../format/commit-record.js'
 import { distribute, partBitsFor, withoutFrequent } from '../../../labels/label-parts.js'
 import { encodePart, encodeSection, partKey, sectionKey } from '../../../labels/label-records.js'
 import { RecentLabels } from '../../../labels/recent-labels.js'
-import { blocksPerEntryMax, recentLabelBlocksMax, recentLabelsMax } from '../../../tuning.js'
+import { blocksPerEntryMax } from '../../../append/tuning.js'
+import { recentLabelBlocksMax, recentLabelsMax } from '../../merges/tuning.js'
 import type { Rebuild } from './rebuild.js'
 
 /** `logLastId` may be that of an event that is gone. The last commit keeps it from being assigned again. */

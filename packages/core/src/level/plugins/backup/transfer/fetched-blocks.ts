@@ -4,7 +4,7 @@ import type { BlockName } from '../../../format/commit-record.js'
 import type { DatabaseSnapshot } from '../../../store/database.js'
 import type { Store } from '../../../store/store.js'
 import { blockAt } from '../../../store/stored-entry.js'
-import { blocksPerEntryMax } from '../../../tuning.js'
+import { blocksPerEntryMax } from '../../../append/tuning.js'
 
 export interface FetchedBlock {
   readonly name: BlockName

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { iterate, nextOf } from '../../../../../conformance/support.js'
 import { EventLog } from '../../../../index.js'
 import { countedEventsMax } from '../../../../contract/limits.js'
-import { passedStoreMs } from '../../../tuning.js'
+import { passedStoreMs } from '../tuning.js'
 import { manualClock } from '../../../../testing.js'
 import { anyMatch } from '../../../../contract/consumer/open-workers.js'
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { EventLog } from '../../../../index.js'
 import { manualClock } from '../../../../testing.js'
 import { NotingLevel } from '../../../../../tests-support/noting-level.js'
-import { deliveriesPerTurn } from '../../../tuning.js'
+import { deliveriesPerTurn } from '../tuning.js'
 
 const twice = { maxAttempts: 2, deadLetter: 'dead' }
 const jobs = (count: number): string[] => Array<string>(count).fill('job')

@@ -1,6 +1,6 @@
 /** Connects the instances of a group that have a limit with that limit; see `limit/shared-limit.ts`. */
 import type { LimitDescription } from '../../../../contract/api/consumer-api.js'
-import { workerIdMax } from '../../../tuning.js'
+import { workerIdMax } from '../tuning.js'
 import { LimitedWorker, type WorkSource } from '../shared-limits/limited-worker.js'
 import type { SharedLimit } from '../shared-limits/shared-limit.js'
 import type { GroupContext } from '../group-context.js'

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { type Delivery, EventLog } from '../../../../index.js'
 import { manualClock } from '../../../../testing/manual-clock.js'
 import { nextTurn } from '../../../../contract/support/next-turn.js'
-import { unsyncedAcksMsMax, unsyncedWritesMax, wholeCursorRowsMax } from '../../../tuning.js'
+import { unsyncedAcksMsMax, unsyncedWritesMax } from '../tuning.js'
+import { wholeCursorRowsMax } from '../../../cursor/tuning.js'
 import { NotingLevel } from '../../../../../tests-support/noting-level.js'
 
 const counted = { maxAttempts: 100, deadLetter: 'dead' }

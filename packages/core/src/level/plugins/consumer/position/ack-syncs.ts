@@ -10,7 +10,7 @@
  * On plain LevelDB, the writes of a cursor with deltas are synced anyway; see `Store.maySkipSync`.
  */
 import { nextTurn } from '../../../../contract/support/next-turn.js'
-import { unsyncedAcksMsMax, unsyncedWritesMax } from '../../../tuning.js'
+import { unsyncedAcksMsMax, unsyncedWritesMax } from '../tuning.js'
 
 /** `lazy` has no acks. `deferred` has some, and a later write is synced for them. */
 export type WriteKind = 'lazy' | 'deferred' | 'synced'

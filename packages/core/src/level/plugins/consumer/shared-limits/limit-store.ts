@@ -9,7 +9,7 @@ import { queueBytesPerPayload } from '../../../../contract/limits.js'
 import type { Committer } from '../../../append/committer.js'
 import type { Store, StoreOperation } from '../../../store/store.js'
 import { reading } from '../../../store/stored-entry.js'
-import { bookedStartsShare, limitCorrectionMs } from '../../../tuning.js'
+import { bookedStartsShare, limitCorrectionMs } from '../tuning.js'
 import { type LimitRecord, decodeLimit, encodeLimit, momentOf } from './limit-record.js'
 import type { StartWindows } from './recent-starts.js'
 

@@ -1,6 +1,6 @@
 /** A worker as its limit sees it: what it holds, what it asks for, and what it is about to ask for. */
 import type { CheckedLimit } from '../../../../contract/consumer/limit-options.js'
-import { placeClaimMs } from '../../../tuning.js'
+import { placeClaimMs } from '../tuning.js'
 import type { BusyReport } from './kept-places.js'
 
 /** What a limit needs to know of a delivery. */

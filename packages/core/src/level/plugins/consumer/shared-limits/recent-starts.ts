@@ -4,7 +4,7 @@
  * the strict side.
  */
 import type { LimitNumbers } from '../../../../contract/consumer/limit-options.js'
-import { startBatchesPerWindow, unusedWindowsMax } from '../../../tuning.js'
+import { startBatchesPerWindow, unusedWindowsMax } from '../tuning.js'
 
 export interface StartBatch {
   /** The monotonic time of its last start. */

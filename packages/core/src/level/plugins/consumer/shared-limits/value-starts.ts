@@ -11,7 +11,7 @@ import { limitedValuesMax, queueBytesPerPayload } from '../../../../contract/lim
 import { PriorityQueue } from '../../../priority-queue.js'
 import type { StoreOperation } from '../../../store/store.js'
 import { reading } from '../../../store/stored-entry.js'
-import { expiredValuesPerSweep, limitCorrectionMs, valueSweepMs } from '../../../tuning.js'
+import { expiredValuesPerSweep, limitCorrectionMs, valueSweepMs } from '../tuning.js'
 import { WakeTimer } from '../wake-timer.js'
 import { decodeLimit, encodeLimit, momentOf } from './limit-record.js'
 import { type LimitContext, withStarts } from './limit-store.js'

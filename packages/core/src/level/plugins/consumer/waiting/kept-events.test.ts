@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { LogEvent } from '../../../../contract/api/log-event.js'
-import { waitingPayloadBytesMax, waitingEventsMax } from '../../../tuning.js'
+import { waitingPayloadBytesMax, waitingEventsMax } from '../tuning.js'
 import { type Job, newJob } from '../job.js'
 import { KeptEvents } from './kept-events.js'
 

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import { NumberMap } from '../../../../contract/consumer/number-map.js'
-import { waitingPayloadBytesMax, waitingEventsMax } from '../../../tuning.js'
+import { waitingPayloadBytesMax, waitingEventsMax } from '../tuning.js'
 import { type Job, placeOf } from '../job.js'
 
 /** The waiting jobs that have their events in memory. The group reads the events of the others again. */

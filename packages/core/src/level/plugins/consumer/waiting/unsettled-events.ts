@@ -10,7 +10,7 @@ import { type Job, type NextDelivery, returnedJob } from '../job.js'
 import type { TaskTest } from '../progress/progress.js'
 import { RetryQueue } from './retry-queue.js'
 import { silenceStepMs } from '../../../../contract/consumer/silence-timer.js'
-import { lateTimerMs, stallGraceMs } from '../../../tuning.js'
+import { lateTimerMs, stallGraceMs } from '../tuning.js'
 import { WakeTimer } from '../wake-timer.js'
 
 interface UnsettledListener {

@@ -8,7 +8,7 @@ import type { Reader } from '../../../../contract/read/reader.js'
 import { isGoetheError } from '../../../../contract/errors.js'
 import { Serial } from '../../../../contract/support/serial.js'
 import type { TopicState, TopicStates } from '../../../state/topic-state.js'
-import { indexedLettersMax } from '../../../tuning.js'
+import { indexedLettersMax } from '../tuning.js'
 
 interface Context {
   states: TopicStates

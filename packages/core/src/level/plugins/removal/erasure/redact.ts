@@ -20,7 +20,7 @@ import {
 import { isGoetheError } from '../../../../contract/errors.js'
 import type { Redactor } from '../../../../contract/format/redaction-mark.js'
 import type { Reader } from '../../../../contract/read/reader.js'
-import { redactedBlocksMax } from '../../../tuning.js'
+import { redactedBlocksMax } from '../tuning.js'
 import type { LetterIndex } from './letter-index.js'
 import { type EventName, redactStored } from './redact-block.js'
 import { redactorOfMatches } from '../../../../contract/removal/redactors.js'

@@ -4,7 +4,7 @@ import { problemsOf } from '../../../../../tests-support/problems.js'
 import { storedBlocks } from '../../../../../tests-support/stored-blocks.js'
 import { EventLog } from '../../../../index.js'
 import { views } from '../../../store/database.js'
-import { redactedBlocksMax, rewrittenBytesMax } from '../../../tuning.js'
+import { redactedBlocksMax, rewrittenBytesMax } from '../tuning.js'
 
 const erasure = { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] }
 const personal = { tags: ['person:4'], payload: 'secret' }

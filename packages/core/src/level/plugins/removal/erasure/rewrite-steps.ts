@@ -10,7 +10,7 @@ import type { TopicState } from '../../../state/topic-state.js'
 import { type EventSpan, redactionNote } from '../../../store/erasure-records.js'
 import type { Store, StoreOperation } from '../../../store/store.js'
 import { TotalChanges } from '../../../times/time-totals.js'
-import { redactedBlocksMax, rewrittenBytesMax } from '../../../tuning.js'
+import { redactedBlocksMax, rewrittenBytesMax } from '../tuning.js'
 import { replaceBlock } from '../../merges/rewrites.js'
 import type { TrimContext } from '../trim-context.js'
 

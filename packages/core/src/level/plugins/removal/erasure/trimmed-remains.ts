@@ -4,7 +4,7 @@
  */
 import { isGoetheError } from '../../../../contract/errors.js'
 import { decodeTopicRecord } from '../../../../contract/format/topic-record.js'
-import { deletesPerBatch } from '../../../tuning.js'
+import { deletesPerBatch } from '../../tuning.js'
 import { type EventSpan, redactionNote } from '../../../store/erasure-records.js'
 import type { Store } from '../../../store/store.js'
 import type { StoreEntry } from '../../../store/store-scan.js'

@@ -32,7 +32,7 @@ import type { UpgradeDay } from './upgrade-day.js'
 import { BackgroundJob } from '../../background-job.js'
 import type { RemovalContext } from '../trim/trim-queue.js'
 import type { TopicState } from '../../../state/topic-state.js'
-import { retentionTopicsMax } from '../../../tuning.js'
+import { retentionTopicsMax } from '../tuning.js'
 import { hasEventThrough } from '../trim-holds.js'
 
 interface RetentionListener {

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../../../tests-support/temp-folder.js'
 import { EventLog } from '../../../../index.js'
 import { manualClock } from '../../../../testing.js'
-import { compactionDelayMs, deletedCommitsMin, erasureDelayMsMax } from '../../../tuning.js'
+import { compactionDelayMs, deletedCommitsMin, erasureDelayMsMax } from '../tuning.js'
 
 it('removals postpone the erasure of files up to a longest delay, which no caller waits for', async () => {
   await using folder = await tempFolder()

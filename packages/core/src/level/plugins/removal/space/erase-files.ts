@@ -5,7 +5,7 @@
  * those of the next level, and leaves the others of that level as they are. So this deletes unused keys all
  * over the range: the deletions form a newer file, and LevelDB rewrites each older one on their way down.
  */
-import { compactionBytesMin, erasureMarkBytes } from '../../../tuning.js'
+import { compactionBytesMin, erasureMarkBytes } from '../tuning.js'
 import { compareBytes } from '../../../store/keyspace.js'
 import type { EmptyRange } from '../../../store/removed-events.js'
 import { type StoreCompaction, unusedKey } from '../../../store/store-compaction.js'

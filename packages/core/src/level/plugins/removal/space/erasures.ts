@@ -15,7 +15,7 @@ import {
 } from '../../../../contract/errors.js'
 import { closingErasureMs, labelBytesMax, nameBytesMax } from '../../../../contract/limits.js'
 import { elapsedMsOf } from '../../../../contract/clock.js'
-import { compactionDelayMs, erasureDelayMsMax } from '../../../tuning.js'
+import { compactionDelayMs, erasureDelayMsMax } from '../tuning.js'
 import {
   type EventSpan,
   type PendingErasure,

@@ -1,5 +1,5 @@
 /** Joins ranges of removed events that are too small for compactions of their own, as those of short topics are. */
-import { compactionBytesMin, removedBlockBytes } from '../../../tuning.js'
+import { compactionBytesMin, removedBlockBytes } from '../tuning.js'
 import { compareBytes } from '../../../store/keyspace.js'
 import type { EmptyRange } from '../../../store/removed-events.js'
 import type { StoreCompaction } from '../../../store/store-compaction.js'

@@ -3,7 +3,7 @@
  * Deleted topics are in these gaps too; the store has no other trace of them.
  */
 import { appendId, compareBytes, within } from '../../../store/keyspace.js'
-import { leftoversTopicsMax } from '../../../tuning.js'
+import { leftoversTopicsMax } from '../tuning.js'
 import type { EmptyRange } from '../../../store/removed-events.js'
 import { reading } from '../../../store/stored-entry.js'
 import type { Store } from '../../../store/store.js'

@@ -7,7 +7,7 @@ import { compareBytes } from '../../../store/keyspace.js'
 import type { EmptyRange, RemovedEvents } from '../../../store/removed-events.js'
 import type { CrossedCommits, Store } from '../../../store/store.js'
 import type { StoreCompaction } from '../../../store/store-compaction.js'
-import { passedCommitBytesMin, passedCommitsMin } from '../../../tuning.js'
+import { passedCommitBytesMin, passedCommitsMin } from '../tuning.js'
 
 export class PassedCommits {
   readonly #store: Store

@@ -5,7 +5,8 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { EventLog } from '../../../../index.js'
 import { manualClock } from '../../../../testing.js'
 import { TopicScan } from '../../../read/topic-scan.js'
-import { compactionBytesMin, leftoversDelayMs } from '../../../tuning.js'
+import { compactionBytesMin } from '../tuning.js'
+import { leftoversDelayMs } from '../../tuning.js'
 
 /** A log with a waiting reader of `news`, on a store whose ranges all have the size that the test sets. */
 async function newScene() {

@@ -17,10 +17,10 @@ import {
   compactionEntriesMin,
   compactionDelayMs,
   deletedCommitsMin,
-  leftoversDelayMs,
   passedCommitsPauseMs,
   renewalMs,
-} from '../../../tuning.js'
+} from '../tuning.js'
+import { leftoversDelayMs } from '../../tuning.js'
 import type { RenewedScans, Snapshots } from '../../../read/renewal.js'
 import { type EmptyRange, RemovedEvents, type RemovedRange } from '../../../store/removed-events.js'
 import type { Store } from '../../../store/store.js'

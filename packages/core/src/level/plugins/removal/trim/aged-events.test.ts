@@ -4,7 +4,7 @@ import { printedBy } from '../../../../../conformance/printed-warnings.js'
 import { EventLog } from '../../../../index.js'
 import { manualClock } from '../../../../testing.js'
 import { keyspaces } from '../../../store/keyspace.js'
-import { agedEventsMax } from '../../../tuning.js'
+import { agedEventsMax } from '../tuning.js'
 
 const dayMs = 86_400_000
 const time = '2019-05-03'

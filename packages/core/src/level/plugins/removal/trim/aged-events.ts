@@ -8,7 +8,7 @@ import { firstKeptByTime, isInOrder } from '../../../../contract/time/time-trims
 import { findSequence, idOf } from '../../../read/time-index.js'
 import { firstOf } from '../../../read/topic-catalog.js'
 import type { TopicState } from '../../../state/topic-state.js'
-import { agedEventsMax } from '../../../tuning.js'
+import { agedEventsMax } from '../tuning.js'
 import type { TrimContext } from '../trim-context.js'
 
 export interface BeyondAge {

@@ -1,4 +1,4 @@
-import { knownCommitsMax } from '../../../tuning.js'
+import { knownCommitsMax } from '../tuning.js'
 
 /**
  * The ids of the commits that trims have edited, and that still list blocks. The next trim probably edits them again, and a

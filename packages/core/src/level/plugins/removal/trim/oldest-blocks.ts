@@ -11,7 +11,7 @@ import type { TopicState } from '../../../state/topic-state.js'
 import { trailingId, within } from '../../../store/keyspace.js'
 import type { Store } from '../../../store/store.js'
 import type { StoreEntry } from '../../../store/store-scan.js'
-import { blockBytesMax } from '../../../tuning.js'
+import { blockBytesMax } from '../../../append/tuning.js'
 
 /** An iterator costs about as much as to read this many blocks by their keys. */
 const keyedBlocksMax = 32

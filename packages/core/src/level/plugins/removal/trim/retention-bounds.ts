@@ -1,7 +1,7 @@
 /** Finds the events of a topic that exceed its retention. */
 import { type TopicRecord, encodeTopicRecord } from '../../../../contract/format/topic-record.js'
 import { compareBytes, trailingId, within } from '../../../store/keyspace.js'
-import { deletesPerBatch } from '../../../tuning.js'
+import { deletesPerBatch } from '../../tuning.js'
 import type { RetentionTime } from '../../../../contract/removal/retention-time.js'
 import { findSequence, idOf } from '../../../read/time-index.js'
 import { blockAt } from '../../../store/stored-entry.js'

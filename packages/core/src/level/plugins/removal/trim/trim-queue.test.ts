@@ -9,7 +9,7 @@ import {
 import { problemsOf } from '../../../../../tests-support/problems.js'
 import { EventLog, type ReadTopics } from '../../../../index.js'
 import { manualClock } from '../../../../testing.js'
-import { deletesPerBatch } from '../../../tuning.js'
+import { deletesPerBatch } from '../../tuning.js'
 
 const text = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
 const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `t-${at}`)

@@ -6,14 +6,14 @@
  * The first step of a call has a queue of its own, so a short trim waits for only one step of the long ones and of retention.
  * Those take turns in the other queue.
  */
+import { deletesPerBatch } from '../../tuning.js'
 import {
-  deletesPerBatch,
   deletedTopicsMax,
   rewrittenBytesMax,
   sharesPerTrimStep,
   trimmedTimesMax,
   trimmedTopicsMax,
-} from '../../../tuning.js'
+} from '../tuning.js'
 import type { TrimContext } from '../trim-context.js'
 import { CommitKeys } from './commit-keys.js'
 import { planTrim } from './trim-plan.js'

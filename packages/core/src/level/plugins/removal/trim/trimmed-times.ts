@@ -10,7 +10,7 @@ import { type DatedEvent, listedEventsOf } from '../../../times/listed-event.js'
 import { isDamage } from '../../../times/section-reads.js'
 import { decodeLastId, lastIdKey } from '../../../times/time-records.js'
 import { TotalChanges } from '../../../times/time-totals.js'
-import { notedEntriesMax } from '../../../tuning.js'
+import { notedEntriesMax } from '../../../times/tuning.js'
 
 export class TrimmedTimes {
   /** The ids of those events that the step removes. */
