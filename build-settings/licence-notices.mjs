@@ -20,10 +20,10 @@ const knownLicences = new Set(['Apache-2.0', 'BSD-3-Clause', 'ISC', 'MIT'])
  * @param {Iterable<string>} files
  */
 export function licenceNotices(files) {
-  const packages = [...grouped([...files].sort(), packageFolderOf)]
+  const packages = [...Map.groupBy([...files].sort(), packageFolderOf)]
     .filter(([folder]) => folder !== '')
     .map(([folder, sources]) => readPackage(folder, sources))
-  const byText = grouped(packages, (one) =>
+  const byText = Map.groupBy(packages, (one) =>
     one.hasLicenceFile ? one.text : `${referToTerms(one, packages)}\n\n${one.text}`,
   )
   return [...byText]
@@ -108,21 +108,4 @@ function textsIn(folder, names) {
 /** @param {string} file */
 function read(file) {
   return readFileSync(file, 'utf8').replaceAll('\r\n', '\n').trim()
-}
-
-/**
- * Node.js 20 lacks `Map.groupBy`.
- *
- * @template Item
- * @param {Item[]} items
- * @param {(item: Item) => string} keyOf
- * @returns {Map<string, Item[]>}
- */
-function grouped(items, keyOf) {
-  const groups = new Map()
-  for (const item of items) {
-    const key = keyOf(item)
-    groups.set(key, [...(groups.get(key) ?? []), item])
-  }
-  return groups
 }

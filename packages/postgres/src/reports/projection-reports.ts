@@ -1,22 +1,20 @@
 /** Stores what projections report; see projections.sql. */
 import {
-  type AbortSignalLike,
   type CheckedReport,
   type CheckedTopics,
   type ProjectionReport,
   type ReadTopics,
   type ReportOptions,
   ReportTurns,
-  abortedError,
   checkInstance,
   checkReport,
   goneMessage,
   listedTopics,
   lowerVersionMs,
-  onAbort,
   projectionSilenceMs,
   projectionsMax,
   tooManyProjections,
+  unlessAborted,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { textOfId } from '../database/ids.js'
@@ -45,7 +43,7 @@ export class ProjectionReports {
     const stored = this.#context.lifecycle.finish(() =>
       this.#turns.run(names, signal, () => this.#send(names, selector, checked)),
     )
-    await (signal === undefined ? stored : untilAborted(stored, signal))
+    await (signal === undefined ? stored : unlessAborted(stored, signal))
   }
 
   async #send(names: string, selector: CheckedTopics, report: CheckedReport | null): Promise<void> {
@@ -91,11 +89,4 @@ function columnsOf(
     error: error && { attempts: error.attempts, event },
     message: error && JSON.stringify(error.message),
   }
-}
-
-function untilAborted(work: Promise<void>, signal: AbortSignalLike): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const stopListening = onAbort(signal, () => reject(abortedError(signal)))
-    void work.then(resolve, reject).finally(stopListening)
-  })
 }
