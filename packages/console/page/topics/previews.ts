@@ -35,9 +35,9 @@ export function previewsOf(events: readonly Previewed[]): string[] {
 }
 
 export function hexOf(base64: string): string {
-  return Array.from(atob(base64), (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join(
-    ' ',
-  )
+  return Uint8Array.fromBase64(base64)
+    .toHex()
+    .replaceAll(/..(?!$)/g, '$& ')
 }
 
 /** Splits a payload into fields, words and the parts of paths. A field's name stays with its value. */

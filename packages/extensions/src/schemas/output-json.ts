@@ -4,9 +4,6 @@
  */
 import { isObject } from './same-output.js'
 
-declare function btoa(binary: string): string
-declare function atob(base64: string): string
-
 /**
  * What a JSON value stands for: a name of `leaves`, a Map or a Set with the kinds of its list, one kind for each member
  * that is not null, or the kinds of some members by their keys. Null is plain JSON. Events store this form.
@@ -28,7 +25,7 @@ const leaves = new Map<string, (json: unknown) => unknown>([
   ['number', (json) => Number(textOf(json))],
   ['bigint', (json) => BigInt(textOf(json))],
   ['Date', (json) => new Date(textOf(json))],
-  ['Uint8Array', (json) => Uint8Array.from(atob(textOf(json)), (byte) => byte.charCodeAt(0))],
+  ['Uint8Array', (json) => Uint8Array.fromBase64(textOf(json))],
 ])
 
 /** Throws an error that names the place of a value which `decodeOutput` could not give back. */
@@ -71,10 +68,8 @@ function encodeObject(value: object, place: string, outer: Set<object>): Encoded
   switch (name) {
     case 'Date':
       return { json: (value as Date).toJSON() ?? 'Invalid Date', kinds: name }
-    case 'Uint8Array': {
-      const characters = Array.from(value as Uint8Array, (byte) => String.fromCharCode(byte))
-      return { json: btoa(characters.join('')), kinds: name }
-    }
+    case 'Uint8Array':
+      return { json: (value as Uint8Array).toBase64(), kinds: name }
     case 'Map':
     case 'Set': {
       const { json, kinds } = encodeMembers([...(value as Set<unknown>)], place, outer)

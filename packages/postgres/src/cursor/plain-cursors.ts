@@ -64,8 +64,7 @@ export async function beginIfUnused(
   await database.change('cursor_position', { topics: request.topics, consumer: request.consumer })
   // The role may have another isolation level. One message has the whole transaction, so that a frozen process keeps no
   // lock. Such a message takes no parameters, and digits need no escaping.
-  const bytes = new TextEncoder().encode(database.textOf(request))
-  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  const hex = new TextEncoder().encode(database.textOf(request)).toHex()
   const json = `convert_from(decode('${hex}', 'hex'), 'utf8')::jsonb`
   const script = `begin isolation level read committed;
     select goethe.commit_durably()::text, goethe.begin_cursor(${json})::text

@@ -73,7 +73,7 @@ export class ProjectionReports {
 
 export async function digestOf(text: string): Promise<string> {
   const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))
-  return btoa(String.fromCharCode(...new Uint8Array(digest)))
+  return new Uint8Array(digest).toBase64()
 }
 
 function columnsOf(

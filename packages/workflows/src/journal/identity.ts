@@ -5,10 +5,7 @@ import type { RunState } from './run-state.js'
 
 /** 72 random bits in 12 characters. So the longest id and name give a key within the 255 that many services allow. */
 export function newUid(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(9))
-  return btoa(String.fromCharCode(...bytes))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
+  return crypto.getRandomValues(new Uint8Array(9)).toBase64({ alphabet: 'base64url' })
 }
 
 /** The idempotency key of a step. A run of format 1 has no `uid`. */

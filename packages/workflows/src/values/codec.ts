@@ -1,5 +1,5 @@
 /** SuperJSON splits a value into readable JSON and the types of those parts that JSON lacks. Plain JSON has no such part. */
-import { base64 } from '@goethe/core/internal'
+import { bytesOfBase64 } from '@goethe/core/internal'
 import { SuperJSON, type SuperJSONResult } from 'superjson'
 import { type Bytes, bytesOfClass, classOfBytes, contentOf, isBytes, kindOf } from './bytes.js'
 
@@ -45,12 +45,8 @@ function createCodec(): SuperJSON {
   own.registerCustom<Bytes, [string, string]>(
     {
       isApplicable: isBytes,
-      serialize: (bytes) => [classOfBytes(bytes), base64(contentOf(bytes))],
-      deserialize: ([name, text]) =>
-        bytesOfClass(
-          name,
-          Uint8Array.from(atob(text), (character) => character.charCodeAt(0)),
-        ),
+      serialize: (bytes) => [classOfBytes(bytes), contentOf(bytes).toBase64()],
+      deserialize: ([name, text]) => bytesOfClass(name, bytesOfBase64(text)),
     },
     'bytes',
   )

@@ -6,7 +6,6 @@ import {
   type CheckedSchedule,
   type EventAttributes,
   type GivenKey,
-  base64,
   itemsOf,
   topicsArgument,
 } from '@goethe/core/internal'
@@ -62,7 +61,7 @@ function eventJson(
   const text = payload.includes(0) ? undefined : textOfBytes(payload)
   let fields =
     text === undefined
-      ? `"payloadBase64":"${base64(payload)}"`
+      ? `"payloadBase64":"${payload.toBase64()}"`
       : `"payload":${JSON.stringify(text)}`
   if (time !== undefined) fields = `"time":"${idText(time)}",${fields}`
   if (key !== undefined) fields = `${JSON.stringify(key).slice(1, -1)},${fields}`

@@ -1,27 +1,11 @@
-declare function btoa(binary: string): string
-declare function atob(text: string): string
-
 /**
- * Bytes encoded at a time: a multiple of 3, so that the pieces join without padding, and small
- * enough for the arguments of one call.
+ * The same as `Uint8Array.fromBase64`, for code that runs for each event. That function allocates outside V8's heap,
+ * and so takes three times as long for up to 64 bytes.
  */
-const pieceLength = 3 * 4096
-
-/** Encodes bytes in base64 (RFC 4648, with padding), in any runtime. */
-export function base64(bytes: Uint8Array): string {
-  let text = ''
-  for (let at = 0; at < bytes.length; at += pieceLength) {
-    // To spread the bytes would call an iterator for each.
-    const piece = bytes.subarray(at, at + pieceLength)
-    text += btoa(Reflect.apply(String.fromCharCode, undefined, piece) as string)
-  }
-  return text
-}
-
-/** Throws if the text is not base64. */
 export function bytesOfBase64(text: string): Uint8Array {
-  const binary = atob(text)
-  const bytes = new Uint8Array(binary.length)
-  for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at)
-  return bytes
+  const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0
+  const bytes = new Uint8Array(Math.floor(((text.length - padding) * 3) / 4))
+  const { read, written } = bytes.setFromBase64(text)
+  // The length is wrong if the text has white space or is not base64.
+  return read === text.length && written === bytes.length ? bytes : Uint8Array.fromBase64(text)
 }

@@ -2,7 +2,7 @@
 import { RecordReader, RecordWriter } from '../../contract/format/record.js'
 import { type Span, readSpan, spanNameBytes, writeSpan } from '../../contract/format/span-record.js'
 import { historySpansMax } from '../../contract/limits.js'
-import { type KeyRange, type Keyspaces, hexadecimalKey, within } from '../store/keyspace.js'
+import { type KeyRange, type Keyspaces, within } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { decoded } from '../store/stored-entry.js'
@@ -19,7 +19,7 @@ const releaseMark = 15
 
 /** A span without changes. */
 export function newSpan(number: number, afterId: bigint): Span {
-  const name = hexadecimalKey(crypto.getRandomValues(new Uint8Array(spanNameBytes)))
+  const name = crypto.getRandomValues(new Uint8Array(spanNameBytes)).toHex()
   return { number, name, afterId, firstId: 0n, changes: 0, edits: 0, loss: undefined }
 }
 

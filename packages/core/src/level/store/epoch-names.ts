@@ -6,7 +6,6 @@
 import { epochNamesMax } from '../../contract/limits.js'
 import { bytesOfText, textOfBytes } from '../../contract/text/utf8.js'
 import type { LeaderJournal } from './cluster-copy.js'
-import { hexadecimalKey } from './keyspace.js'
 
 declare const crypto: { getRandomValues(bytes: Uint8Array): Uint8Array }
 
@@ -69,7 +68,7 @@ export class EpochNames {
     if (this.hasOwn) return
     const { epoch, clusterId: cluster } = journal
     const earlier = this.all.filter((one) => one.epoch < epoch).slice(1 - epochNamesMax)
-    const name = hexadecimalKey(crypto.getRandomValues(new Uint8Array(nameBytes)))
+    const name = crypto.getRandomValues(new Uint8Array(nameBytes)).toHex()
     const afterLsn = journal.applied().lsn
     const names = [
       ...earlier.map((one) => ({ ...one, endLsn: one.endLsn ?? endOf(journal, one.epoch) })),

@@ -3,7 +3,7 @@ import { Block } from '../../contract/format/block.js'
 import { BlockError } from '../../contract/format/block-error.js'
 import { damageError } from '../../contract/errors.js'
 import type { BlockName } from '../format/commit-record.js'
-import { hexadecimalKey, trailingId } from './keyspace.js'
+import { trailingId } from './keyspace.js'
 import { RecordError } from '../../contract/format/record.js'
 
 /** Runs a decoder, and turns its errors into GOETHE_CORRUPT with the place of the entry. */
@@ -17,7 +17,7 @@ export function reading<T>(
   if (!(result instanceof Error)) return result
   const of = topic === undefined ? '' : ` of topic '${topic}'`
   throw damageError(
-    `The ${keyspace} entry${of} with key ${hexadecimalKey(key)} is corrupt: ${result.message}`,
+    `The ${keyspace} entry${of} with key ${key.toHex()} is corrupt: ${result.message}`,
     { cause: result, details: topic === undefined ? {} : { topic } },
   )
 }

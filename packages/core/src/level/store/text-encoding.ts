@@ -1,5 +1,5 @@
 /** Keeps the bytes of a log in a store that has only text. docs/internals/storage.md has the format. */
-import { base64, bytesOfBase64 } from '../../contract/text/base64.js'
+import { bytesOfBase64 } from '../../contract/text/base64.js'
 import { bytesOfText } from '../../contract/text/utf8.js'
 
 /** A custom encoding, as abstract-level takes it. */
@@ -34,7 +34,7 @@ export function textKeys(prefix: string): TextEncoding {
 export const textValues: TextEncoding = {
   name: 'goethe-value',
   format: 'utf8',
-  encode: base64,
+  encode: (bytes) => bytes.toBase64(),
   // Empty bytes fail their checksum, so the log reports the damage and can read on behind it.
   decode(text) {
     try {

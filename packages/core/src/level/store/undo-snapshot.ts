@@ -10,7 +10,7 @@ import {
   type DatabaseSnapshot,
   readViews,
 } from './database.js'
-import { compareBytes, hexadecimalKey } from './keyspace.js'
+import { compareBytes } from './keyspace.js'
 import type { ReadSource, StoreEntry } from './store-scan.js'
 
 export class UndoSnapshot implements DatabaseSnapshot, ReadSource {
@@ -42,7 +42,7 @@ export class UndoSnapshot implements DatabaseSnapshot, ReadSource {
         | undefined
       )[]
       for (const [index, key] of changed.entries()) {
-        const [name, value] = [hexadecimalKey(key), values[index]]
+        const [name, value] = [key.toHex(), values[index]]
         if (this.#saved.has(name)) continue
         this.#saved.set(name, value)
         if (value !== undefined) this.#replaced.push([key, value])
@@ -63,7 +63,7 @@ export class UndoSnapshot implements DatabaseSnapshot, ReadSource {
     const values = await this.#root.getMany(keys, readViews)
     if (this.#failure !== undefined) throw this.#failure
     return keys
-      .map(hexadecimalKey)
+      .map((key) => key.toHex())
       .map((name, index) => (this.#saved.has(name) ? this.#saved.get(name) : values[index]))
   }
 
@@ -100,7 +100,7 @@ export class UndoSnapshot implements DatabaseSnapshot, ReadSource {
   #undone(present: StoreEntry[], range: DatabaseRangeOptions): StoreEntry[] {
     if (this.#failure !== undefined) throw this.#failure
     return [
-      ...present.filter(([key]) => !this.#saved.has(hexadecimalKey(key))),
+      ...present.filter(([key]) => !this.#saved.has(key.toHex())),
       ...this.#replaced.filter(([key]) => isInRange(key, range)),
     ].sort(([one], [other]) => compareBytes(one, other) * (range.reverse ? -1 : 1))
   }

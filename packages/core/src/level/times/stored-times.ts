@@ -4,7 +4,7 @@
  */
 import { type GoetheError, copyOfError } from '../../contract/errors.js'
 import type { ByteCache } from '../byte-cache.js'
-import { hexadecimalKey, trailingId } from '../store/keyspace.js'
+import { trailingId } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { DisorderedTopics } from './disordered-topics.js'
 import { EventLists } from './event-lists.js'
@@ -152,12 +152,12 @@ export class StoredTimes {
     value: Uint8Array | undefined,
     decode: (value: Uint8Array) => Result,
   ): Result | undefined {
-    if (this.#damage.size > 0) this.#damage.delete(hexadecimalKey(key))
+    if (this.#damage.size > 0) this.#damage.delete(key.toHex())
     try {
       return value && readingTimes(this.#store, key, () => decode(value))
     } catch (error) {
       if (!isDamage(error)) throw error
-      this.#damage.set(hexadecimalKey(key), error)
+      this.#damage.set(key.toHex(), error)
       return undefined
     }
   }

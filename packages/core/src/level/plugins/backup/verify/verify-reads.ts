@@ -12,7 +12,6 @@ import {
   type Keyspace,
   type KeyspaceName,
   type Keyspaces,
-  hexadecimalKey,
   keyspaceNames,
 } from '../../../store/keyspace.js'
 import type { Store } from '../../../store/store.js'
@@ -193,7 +192,7 @@ export function problem(
   key: Uint8Array,
   message: string,
 ): Problem {
-  return { type: 'problem', keyspace, topic, key: hexadecimalKey(key), message }
+  return { type: 'problem', keyspace, topic, key: key.toHex(), message }
 }
 
 /** True for errors that concern only a part of the store. A store that has failed or closed is not damaged. */

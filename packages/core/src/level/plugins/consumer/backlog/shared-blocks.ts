@@ -1,6 +1,5 @@
 /** Consumers of the same topics often stand in the same block, so the counts of one list share the large ones. */
 import { eventBytesMaxDefault } from '../../../../contract/limits.js'
-import { hexadecimalKey } from '../../../store/keyspace.js'
 import type { Store } from '../../../store/store.js'
 import { withReads } from '../../../store/store-views.js'
 
@@ -15,8 +14,8 @@ export function withSharedBlocks(store: Store): Store {
   let keptBytes = 0
   const keep = (key: Uint8Array, value: Uint8Array | undefined): void => {
     if (value === undefined || value.length < sharedBytesMin) return
-    if (keptBytes + value.length > keptBytesMax || kept.has(hexadecimalKey(key))) return
-    kept.set(hexadecimalKey(key), value)
+    if (keptBytes + value.length > keptBytesMax || kept.has(key.toHex())) return
+    kept.set(key.toHex(), value)
     keptBytes += value.length
   }
   return withReads(store, {
@@ -26,7 +25,7 @@ export function withSharedBlocks(store: Store): Store {
       return entry
     },
     async getMany(keys, snapshot) {
-      const known = keys.map((key) => (kept.size > 0 ? kept.get(hexadecimalKey(key)) : undefined))
+      const known = keys.map((key) => (kept.size > 0 ? kept.get(key.toHex()) : undefined))
       const missing = keys.filter((_, at) => known[at] === undefined)
       const read = await store.getMany(missing, snapshot)
       for (const [at, key] of missing.entries()) keep(key, read[at])

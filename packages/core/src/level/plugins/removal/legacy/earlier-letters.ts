@@ -2,7 +2,6 @@
 import { Block } from '../../../../contract/format/block.js'
 import { idBytes } from '../../../../contract/format/record.js'
 import { letterNotes } from '../../../store/erasure-records.js'
-import { hexadecimalKey } from '../../../store/keyspace.js'
 import { lettersNotedOperation } from '../../../store/meta.js'
 import type { Store, StoreOperation } from '../../../store/store.js'
 import { decoded } from '../../../store/stored-entry.js'
@@ -25,7 +24,7 @@ export async function earlierLetterNotes(store: Store): Promise<StoreOperation[]
     })
     // Damage elsewhere must not prevent a deletion.
     if (found instanceof Error) continue
-    for (const note of found) notes.set(hexadecimalKey(note.key as Uint8Array), note)
+    for (const note of found) notes.set((note.key as Uint8Array).toHex(), note)
   }
   return [...notes.values(), lettersNotedOperation(store)]
 }

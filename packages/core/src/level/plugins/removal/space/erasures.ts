@@ -24,7 +24,7 @@ import {
   pendingErasuresPrefix,
   readPendingErasure,
 } from '../../../store/erasure-records.js'
-import { appendId, hexadecimalKey, within } from '../../../store/keyspace.js'
+import { appendId, within } from '../../../store/keyspace.js'
 import type { EmptyRange } from '../../../store/removed-events.js'
 import type { Store, StoreOperation } from '../../../store/store.js'
 import { StoreCompaction } from '../../../store/store-compaction.js'
@@ -113,7 +113,7 @@ export class Erasures {
 
   note(erasure: PendingErasure): void {
     if (this.#compaction === undefined) return
-    this.#pending.set(hexadecimalKey(erasure.key), erasure)
+    this.#pending.set(erasure.key.toHex(), erasure)
     if (this.#refusal === undefined) this.#defer()
   }
 
