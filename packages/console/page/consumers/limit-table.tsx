@@ -13,8 +13,7 @@ const usersMax = 5
 export function limitsOf(cursors: readonly Cursor[]): Limited[][] {
   const limits = new Map<string, Limited[]>()
   for (const cursor of cursors.filter((one): one is Limited => one.limit !== undefined)) {
-    if (!limits.has(cursor.limit.name)) limits.set(cursor.limit.name, [])
-    limits.get(cursor.limit.name)!.push(cursor)
+    limits.getOrInsert(cursor.limit.name, []).push(cursor)
   }
   const useOf = ([first]: Limited[]): number =>
     first!.limit.running / (first!.limit.concurrency ?? Infinity)

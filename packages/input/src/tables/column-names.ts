@@ -48,8 +48,7 @@ function numbered(written: readonly string[], place: string): ColumnNames {
       seen.add(name)
       return name
     }
-    const own = choices.get(name) ?? [freeName(name, 1)]
-    choices.set(name, own)
+    const own = choices.getOrInsertComputed(name, () => [freeName(name, 1)])
     own.push(freeName(name, own.length + 1))
     return own.at(-1)!
   })

@@ -49,9 +49,7 @@ const clock = systemClock()
 const activities = new WeakMap<PostgresPool, Activity>()
 
 export function activityOf(pool: PostgresPool): Activity {
-  let activity = activities.get(pool)
-  if (activity === undefined) activities.set(pool, (activity = new Activity(pool)))
-  return activity
+  return activities.getOrInsertComputed(pool, () => new Activity(pool))
 }
 
 export class Activity {

@@ -34,8 +34,7 @@ const refusedMs = 5000
 const turnsOfPools = new WeakMap<PostgresPool, PoolTurns>()
 
 export function turnsOf(pool: PostgresPool): PoolTurns {
-  if (!turnsOfPools.has(pool)) turnsOfPools.set(pool, new PoolTurns(pool, systemClock()))
-  return turnsOfPools.get(pool)!
+  return turnsOfPools.getOrInsertComputed(pool, () => new PoolTurns(pool, systemClock()))
 }
 
 interface Waiting {

@@ -13,8 +13,7 @@ export function spareOf(pool: PostgresPool & PoolCounts): SpareConnection | unde
   const { options, totalCount = 0, idleCount, ending } = pool
   const isFull = idleCount === 0 && totalCount >= (options?.max ?? Infinity)
   if (!isFull || ending || !isFactory(pool)) return undefined
-  if (!spares.has(pool)) spares.set(pool, new SpareConnection(pool))
-  return spares.get(pool)
+  return spares.getOrInsertComputed(pool, () => new SpareConnection(pool))
 }
 
 export class SpareConnection {

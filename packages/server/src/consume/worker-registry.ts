@@ -21,13 +21,10 @@ const registries = new WeakMap<ServerContext, WorkerRegistry>()
 
 /** The registry that all listeners of a server share. */
 export function workersOf(context: ServerContext): WorkerRegistry {
-  let registry = registries.get(context)
-  if (registry === undefined) {
+  return registries.getOrInsertComputed(context, () => {
     const role = new RoleWatch(context.clock, roleOf(context))
-    registry = new WorkerRegistry(context.clock, role, () => context.refusal() !== undefined)
-    registries.set(context, registry)
-  }
-  return registry
+    return new WorkerRegistry(context.clock, role, () => context.refusal() !== undefined)
+  })
 }
 
 /**

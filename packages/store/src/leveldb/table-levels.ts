@@ -10,7 +10,7 @@ export class TableLevels {
     const lists = new Map<number, ListedTable[]>()
     for (const table of tables) {
       const name = table.level === 0 ? -table.number : table.level
-      if (lists.get(name)?.push(table) === undefined) lists.set(name, [table])
+      lists.getOrInsert(name, []).push(table)
     }
     this.#lists = Array.from(lists.values(), (list) =>
       list.sort(

@@ -6,8 +6,10 @@ export class DecisionQueues {
 
   async take<Result>(query: unknown, decision: () => Promise<Result>): Promise<Result> {
     const queryText = JSON.stringify(query)
-    const queue = this.#queues.get(queryText) ?? { serial: new Serial(), length: 0 }
-    this.#queues.set(queryText, queue)
+    const queue = this.#queues.getOrInsertComputed(queryText, () => ({
+      serial: new Serial(),
+      length: 0,
+    }))
     queue.length++
     try {
       return await queue.serial.run(decision)

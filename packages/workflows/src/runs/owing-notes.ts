@@ -24,8 +24,7 @@ const match = { types: withQuiet(['Retried']) }
 /** The caller must load the runs, because a trim or a redaction may have removed a note since an earlier search. */
 export async function owingNotes(journal: Journal): Promise<OwingNotes> {
   const { log, topic } = journal
-  const searches = searchesByLog.get(log) ?? new Map<string, Search>()
-  searchesByLog.set(log, searches)
+  const searches = searchesByLog.getOrInsertComputed(log, () => new Map())
   let search = searches.get(topic)
   for (;;) {
     const page = await journal

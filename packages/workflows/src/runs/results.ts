@@ -39,8 +39,7 @@ export class Results {
     const { signal } = request
     if (signal?.aborted) throw abortedError(signal)
     const caller = new Caller()
-    const callers = this.#callers.get(id) ?? new Set()
-    this.#callers.set(id, callers.add(caller))
+    const callers = this.#callers.getOrInsert(id, new Set()).add(caller)
     const stopListening = signal && onAbort(signal, () => caller.fail(abortedError(signal)))
     try {
       const { value, error } = outcomeOf(await this.#endOf(id, caller, request))

@@ -28,9 +28,7 @@ export class FailingUndos {
 
   #scopeOf(firstFailure: Date): object {
     const [scopes, day] = [this.#scopesByDay, firstFailure.toDateString()]
-    const scope = scopes.get(day) ?? {}
-    scopes.set(day, scope)
-    return scope
+    return scopes.getOrInsert(day, {})
   }
 }
 

@@ -25,8 +25,7 @@ export class QueryTree {
       // In one order, items with the same tags share their nodes.
       for (const tag of tags.map(({ text }) => text).sort()) {
         const byTag = (node.byTag ??= new Map<string, Node>())
-        node = byTag.get(tag) ?? { types: undefined, byTag: undefined }
-        byTag.set(tag, node)
+        node = byTag.getOrInsert(tag, { types: undefined, byTag: undefined })
       }
       if (types === undefined) node.types = 'any'
       else if (node.types !== 'any') {

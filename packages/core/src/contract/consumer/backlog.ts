@@ -48,8 +48,7 @@ function limitEachOf(found: FoundBacklog): LimitEachDescription {
 function busiestOf({ running, waiting }: FoundBacklog): LimitEachDescription['busiest'] {
   const counts = new Map<string, LimitEachDescription['busiest'][number]>()
   const count = (value: string, state: 'running' | 'waiting'): void => {
-    if (!counts.has(value)) counts.set(value, { value, running: 0, waiting: 0 })
-    counts.get(value)![state]++
+    counts.getOrInsert(value, { value, running: 0, waiting: 0 })[state]++
   }
   for (const value of running) count(value, 'running')
   for (const { value } of waiting) count(value, 'waiting')

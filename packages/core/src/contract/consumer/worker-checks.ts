@@ -60,8 +60,7 @@ export class WorkerChecks {
   noteLog(log: CheckedLog): void {
     const { deadLetter } = this.#settings
     this.#log = log
-    const sources = (this.#letterSources = letterSources.get(log) ?? new Map())
-    letterSources.set(log, sources)
+    const sources = (this.#letterSources = letterSources.getOrInsert(log, new Map()))
     if (deadLetter !== undefined && sources.size < letterTopicsMax)
       sources.set(deadLetter, checkCursorTopics(this.#topics).selector)
   }

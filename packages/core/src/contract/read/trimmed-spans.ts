@@ -14,10 +14,9 @@ export class TrimmedSpans {
 
   add(topic: string, span: TrimmedSpan): void {
     if (span.lastId < this.#lowestId) return
-    const spans = this.#byTopic.get(topic) ?? []
+    const spans = this.#byTopic.getOrInsert(topic, [])
     const firstId = spans.length < trimmedSpansMax ? span.firstId : spans.pop()!.firstId
     spans.push({ firstId, lastId: span.lastId })
-    this.#byTopic.set(topic, spans)
   }
 
   forget(topic: string): void {

@@ -11,9 +11,8 @@ const timesByLog = new WeakMap<object, BoundedMap<string, bigint>>()
 
 /** Call this when a cursor has got a hold that it did not have. `topics` is the name of its topics. */
 export function noteNewHold(log: object, topics: string, consumer: string, now: bigint): void {
-  const times = timesByLog.get(log) ?? new BoundedMap<string, bigint>(holdsMax)
+  const times = timesByLog.getOrInsertComputed(log, () => new BoundedMap(holdsMax))
   times.setNewest(`${topics}:${consumer}`, now)
-  timesByLog.set(log, times)
 }
 
 export function isNewHold(log: object, topics: string, consumer: string, since: bigint): boolean {

@@ -14,6 +14,18 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
     return this
   }
 
+  // The inherited forms of these two methods bypass `set`, and so the bound.
+  override getOrInsert(key: Key, value: Value): Value {
+    return this.getOrInsertComputed(key, () => value)
+  }
+
+  override getOrInsertComputed(key: Key, compute: (key: Key) => Value): Value {
+    if (this.has(key)) return this.get(key)!
+    const value = compute(key)
+    this.set(key, value)
+    return value
+  }
+
   /** Also makes a known key the newest. */
   setNewest(key: Key, value: Value): void {
     this.delete(key)

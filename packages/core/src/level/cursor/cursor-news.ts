@@ -46,8 +46,7 @@ export class CursorListeners {
   /** Returns the function that removes the listener. */
   add(topic: string, consumer: string, listener: CursorListener): () => void {
     const name = `${topic}:${consumer}`
-    const listeners = this.#byName.get(name) ?? new Set()
-    this.#byName.set(name, listeners.add(listener))
+    const listeners = this.#byName.getOrInsertComputed(name, () => new Set()).add(listener)
     return () => {
       listeners.delete(listener)
       if (listeners.size === 0) this.#byName.delete(name)

@@ -11,8 +11,7 @@ export class HoldWatches {
     work: (hasGrown: () => boolean) => Promise<Result>,
   ): Promise<Result> {
     const watch = { hasGrown: false }
-    const watches = this.#watches.get(topic) ?? new Set()
-    this.#watches.set(topic, watches.add(watch))
+    const watches = this.#watches.getOrInsert(topic, new Set()).add(watch)
     try {
       return await work(() => watch.hasGrown)
     } finally {

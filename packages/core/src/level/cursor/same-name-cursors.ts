@@ -102,7 +102,7 @@ export class SameNameCursors {
     const byConsumer = new Map<string, string[]>()
     for await (const [key] of store.scan(cursors.rangeOf(start))) {
       const { topic, name } = cursors.names(key)
-      if (byConsumer.get(name)?.push(topic) === undefined) byConsumer.set(name, [topic])
+      byConsumer.getOrInsert(name, []).push(topic)
     }
     return byConsumer
   }

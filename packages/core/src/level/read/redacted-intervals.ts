@@ -53,8 +53,7 @@ async function redactedBlocks(
     const note = readRedactionNote(store, entry)
     // Such a note stands for trimmed events.
     if (note.lastId === 0n) continue
-    if (!blocks.has(note.topic)) blocks.set(note.topic, [])
-    blocks.get(note.topic)!.push(note)
+    blocks.getOrInsert(note.topic, []).push(note)
   }
   return blocks
 }

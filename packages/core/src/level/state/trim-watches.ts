@@ -15,8 +15,7 @@ export class TrimWatches {
   watch(filter: TopicFilter): TrimWatch {
     const spans = new TrimmedSpans()
     const key = typeof filter === 'string' ? filter : ''
-    const watches = this.#watches.get(key) ?? new Map<TrimmedSpans, TopicFilter>()
-    this.#watches.set(key, watches.set(spans, filter))
+    const watches = this.#watches.getOrInsertComputed(key, () => new Map()).set(spans, filter)
     const close = (): void => {
       if (watches.delete(spans) && watches.size === 0) this.#watches.delete(key)
     }

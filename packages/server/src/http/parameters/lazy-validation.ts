@@ -13,8 +13,7 @@ const compilerFor = AjvCompiler()
 export const buildLazyValidator: ReturnType<typeof AjvCompiler> = (schemas, options) => {
   const compile = (route: Parameters<Compile>[0]): ReturnType<Compile> => {
     const key = JSON.stringify([schemas, options, (route as { schema: unknown }).schema])
-    if (!validators.has(key)) validators.set(key, compilerFor(schemas, options)(route))
-    return validators.get(key)!
+    return validators.getOrInsertComputed(key, () => compilerFor(schemas, options)(route))
   }
   return (route) => {
     let validate: ReturnType<Compile> | undefined

@@ -45,7 +45,7 @@ function frequentTopics(names: readonly BlockName[]): Map<string, BlockName[]> {
   const byTopic = new Map<string, BlockName[]>()
   for (const name of names) {
     if (counts.get(name.topic)! < mergedBlocksMin) continue
-    if (byTopic.get(name.topic)?.push(name) === undefined) byTopic.set(name.topic, [name])
+    byTopic.getOrInsert(name.topic, []).push(name)
   }
   return byTopic
 }

@@ -30,11 +30,10 @@ export class ProjectionInstances {
 
   /** `before` is undefined for the first report of a projection. */
   note(key: string, { instance }: CheckedReport, before: StoredReport | undefined): void {
-    const known: Instances = this.#projections.get(key) ?? {
+    const known = this.#projections.getOrInsertComputed(key, () => ({
       running: new Map(),
       unsureUntilMs: before === undefined ? -Infinity : this.#foundAtMs,
-    }
-    this.#projections.set(key, known)
+    }))
     this.#unlisted.delete(key)
     // A program without heartbeats may run for any time in silence.
     if (instance === undefined || before?.hasInstance === false) known.unsureUntilMs = Infinity

@@ -58,7 +58,7 @@ function groupsOf<Taken extends Place>(
   const groups = new Map<string, Taken[]>()
   for (const place of places) {
     const key = keyOf(nameOf(place.topics))
-    if (groups.get(key)?.push(place) === undefined) groups.set(key, [place])
+    groups.getOrInsert(key, []).push(place)
   }
   return groups
 }

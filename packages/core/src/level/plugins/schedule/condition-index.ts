@@ -94,8 +94,8 @@ class Entries {
   }
 
   #put(map: Map<string, Set<string>>, name: string, asking: string): void {
-    const topics = map.get(name) ?? new Set()
+    const topics = map.getOrInsertComputed(name, () => new Set())
     if (!topics.has(asking)) this.size++
-    map.set(name, topics.add(asking))
+    topics.add(asking)
   }
 }

@@ -56,12 +56,12 @@ export class ReplayProgress implements TaskProgress {
 
   /** Adds dead letters that went back to the consumer. */
   give({ topic, letters }: Omit<GivenBack, 'isStored'>): void {
-    let known = this.#topics.get(topic)
-    if (known === undefined) {
-      const spans = new EventSpans(0n, noWorkAhead, 0n, 0)
-      known = { firstId: letters[0]!.id, spans, begun: new Set(), waiting: 0 }
-      this.#topics.set(topic, known)
-    }
+    const known = this.#topics.getOrInsertComputed(topic, () => ({
+      firstId: letters[0]!.id,
+      spans: new EventSpans(0n, noWorkAhead, 0n, 0),
+      begun: new Set(),
+      waiting: 0,
+    }))
     if (letters[0]!.id < known.firstId) known.firstId = letters[0]!.id
     const { spans } = known
     for (const { sequence, after } of letters) {

@@ -16,12 +16,10 @@ export class SharedLimits {
 
   /** The caller must join the limit at once, because one without workers expires. */
   named(name: string): SharedLimit {
-    let limit = this.#limits.get(name)
-    if (limit === undefined) {
-      limit = new SharedLimit(this.#context, name, () => this.#limits.delete(name))
-      this.#limits.set(name, limit)
-    }
-    return limit
+    return this.#limits.getOrInsertComputed(
+      name,
+      () => new SharedLimit(this.#context, name, () => this.#limits.delete(name)),
+    )
   }
 
   /** See `SharedLimit.close`. */

@@ -23,9 +23,7 @@ export class LossTests<Loser> {
     for (const hashes of items) {
       // A tag that many queries have, such as a tenant's, would bring many tests for each event.
       const hash = hashes.reduce((best, one) => (sizeOf(one) < sizeOf(best) ? one : best))
-      const tests = this.#byTag.get(hash) ?? []
-      tests.push([loser, isLost])
-      this.#byTag.set(hash, tests)
+      this.#byTag.getOrInsert(hash, []).push([loser, isLost])
     }
   }
 

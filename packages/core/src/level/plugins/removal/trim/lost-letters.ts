@@ -35,9 +35,7 @@ export async function lostLetters(
       const topics = origin && (await ownerOf(sameNameCursors, origin))
       if (origin === undefined || topics === undefined) continue
       const name = `${topics}:${origin.consumer}`
-      const loss = losses.get(name) ?? { topics, consumer: origin.consumer, count: 0 }
-      losses.set(name, loss)
-      loss.count++
+      losses.getOrInsert(name, { topics, consumer: origin.consumer, count: 0 }).count++
     }
   } catch (error) {
     // Damage must not prevent the trim that removes it.

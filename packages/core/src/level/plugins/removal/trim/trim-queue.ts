@@ -68,8 +68,7 @@ export class TrimQueue {
   async run(order: TrimOrder): Promise<TrimEnd> {
     const { topic, throughId } = order
     const own: Running = { throughId, onEnd: undefined }
-    const ofTopic = this.#running.get(topic) ?? new Set()
-    this.#running.set(topic, ofTopic.add(own))
+    const ofTopic = this.#running.getOrInsert(topic, new Set()).add(own)
     try {
       return await new Promise((resolve, reject) => {
         const queue = order.isOfRetention ? this.#bulk : this.#first
