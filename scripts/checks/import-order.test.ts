@@ -25,6 +25,12 @@ test("core's contract, and its entry points for engines, import only the contrac
   expect(ofContract.filter(([, to]) => !to.startsWith('core/src/contract/'))).toEqual([])
 })
 
+test('the plain log imports no plugin', () => {
+  const ofPlainLog = importsOf(/^core\/src\/level\/(?!plugins\/|event-log$)/)
+  expect(ofPlainLog).toContainEqual(['core/src/level/plain-log', 'core/src/level/hooks'])
+  expect(ofPlainLog.filter(([, to]) => /\/level\/(plugins\/|event-log$)/.test(to))).toEqual([])
+})
+
 test('the engine in PostgreSQL imports no other package or entry point than core/engine and core/basics', () => {
   const outside = importsOf(/^postgres\/src\//).filter(([, to]) => !to.startsWith('postgres/'))
   expect(outside.filter(([, to]) => to !== 'core/engine' && to !== 'core/basics')).toEqual([])

@@ -31,7 +31,7 @@ export const mutants: Mutant[] = [
     name: 'erased events stay in the cache of results',
     promise: 'Erasure is finished',
     file: 'packages/core/src/level/read/removals.ts',
-    before: 'if (isErasure) this.onErasure()',
+    before: 'if (isErasure) this.#onErasure()',
     after: '',
     tests: ['packages/store/src/repeated-loads.int.test.ts'],
     title: 'no erasure',

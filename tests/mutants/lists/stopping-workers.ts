@@ -19,7 +19,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replaced server keeps its live readers',
     promise: 'Streams continue',
-    file: 'packages/core/src/level/log-parts.ts',
+    file: 'packages/core/src/level/log-lifecycle.ts',
     before: "reason.code === 'GOETHE_UNAVAILABLE'",
     after: "reason.code === 'GOETHE_FENCED'",
     tests: ['packages/server/src/served-bucket.int.test.ts'],

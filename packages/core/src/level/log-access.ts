@@ -42,6 +42,11 @@ export class LogAccess {
     return this.#isImporting || this.imported?.complete === false
   }
 
+  /** True if the log, whose last id this is, has no other events than those that an import gave it. */
+  isRestoredAt(lastId: bigint): boolean {
+    return this.imported?.throughId === lastId
+  }
+
   close(reason: () => GoetheError = closedError): void {
     this.#closed ??= reason
     this.#endImport()

@@ -30,10 +30,12 @@ export type LogEventMap = SharedEventMap & {
   error: (error: GoetheError) => void
 }
 
-/** What the parts of a log need of its emitter. */
+/** What the plain log and its plugins need of the emitter. */
 export interface LogEmitter {
   emit<Name extends keyof LogEventMap>(name: Name, ...values: Parameters<LogEventMap[Name]>): void
   listenerCount(name: keyof LogEventMap): number
+  /** Emits `error` only if it has a listener. Otherwise the emitter would throw it in the middle of a commit. */
+  readonly reportError: (error: GoetheError) => void
 }
 
 /** Its `emit` does not throw if a listener does. */
@@ -41,5 +43,8 @@ export function guardedEmitter(emitter: TypedEmitter<LogEventMap>): LogEmitter {
   return {
     emit: (name, ...values) => callListeners(() => emitter.emit(name, ...values)),
     listenerCount: (name) => emitter.listenerCount(name),
+    reportError(error) {
+      if (emitter.listenerCount('error') > 0) callListeners(() => emitter.emit('error', error))
+    },
   }
 }

@@ -1,92 +1,152 @@
-/** Starts and stops the parts of a log, in the order in which they need each other. */
-import { closedError, copyOfError } from '../contract/errors.js'
-import type { LogParts } from './log-parts.js'
+/** Starts and stops the plain log and its plugins, in the order in which they need each other. */
+import { type GoetheError, closedError, copyOfError } from '../contract/errors.js'
+import { PendingCalls } from '../contract/support/pending-calls.js'
+import type { LogReading } from './log-reading.js'
+import { type LogState, loadState } from './log-state.js'
+import type { LogWriting } from './log-writing.js'
 import type { CheckedOptions } from './options.js'
 import type { StoreLoss } from './store/store-watch.js'
 
+/** The steps of a log's life, in their order. The log takes each step with one plugin after the other. */
+export interface Plugin {
+  /** Reads what the plugin needs at once. The log may be read-only. */
+  load?(): Promise<void>
+  /** The log could not be opened, and takes no further step. */
+  abandon?(): void
+  /** Starts the background work that writes. A read-only log leaves out this step. */
+  start?(): void
+  /** No event will come any more, because a write or the store has failed. */
+  fail?(error: GoetheError): void
+  /** Another writer is about to take this log's place, and waits for the last writes. */
+  handOver?(reason: GoetheError): Promise<void>
+  /** Stops the background work. The log takes no new calls, but it still writes. */
+  stop?(): Promise<void>
+  /** Makes the last writes. All plugins have stopped, and all cursors are stored. */
+  finish?(): Promise<void>
+  /** The log writes no more, and closes its store next. */
+  close?(): Promise<void>
+}
+
 export class LogLifecycle {
-  readonly #parts: LogParts
+  /** Closing waits for these appends, which still read after their commits. */
+  readonly appends = new PendingCalls()
+  readonly #state: LogState
+  readonly #writing: LogWriting
+  readonly #reading: LogReading
   readonly #onClose: () => void
-  readonly #appends = new Set<Promise<unknown>>()
-  readonly #trims = new Set<Promise<unknown>>()
-  #hasUpkeep = false
+  #plugins: readonly Plugin[] = []
+  #isStarted = false
+  #isStoreGone = false
   #closing: Promise<void> | undefined
   #cleanUp: Promise<void> | undefined
 
-  constructor(parts: LogParts, onClose: () => void) {
-    this.#parts = parts
+  constructor(state: LogState, writing: LogWriting, reading: LogReading, onClose: () => void) {
+    this.#state = state
+    this.#writing = writing
+    this.#reading = reading
     this.#onClose = onClose
   }
 
-  async begin({ readOnly }: CheckedOptions): Promise<void> {
-    const { feed, time, committer, space, labels, format, store } = this.#parts
+  /** True once the background work has started. */
+  get isStarted(): boolean {
+    return this.#isStarted
+  }
+
+  async begin({ readOnly }: CheckedOptions, plugins: readonly Plugin[]): Promise<void> {
+    const { store, feed, time } = this.#state
+    const { access, committer } = this.#writing
+    this.#plugins = plugins
+    store.onFailure((error) => this.#loseStore(error))
+    store.root.whenReplaced?.((reason) => this.#handOver(reason))
     try {
-      await feed.findEnd()
-      await this.#parts.history.load()
-      await this.#parts.earlyRetentions.load()
-      await labels.load(format.has('attributes'))
-      await this.#parts.times.load(format.has('times'))
-      await this.#parts.erasures.load()
+      await loadState(this.#state)
+      for (const plugin of plugins) if (plugin.load) await plugin.load()
     } catch (error) {
       feed.close()
-      this.#parts.erasures.stop()
+      for (const plugin of plugins) plugin.abandon?.()
       throw error
     }
     store.onLoss((loss) => {
       // If this fails, the next opening reports what is wrong with the store.
-      this.#cleanUp = this.#lose(loss).catch(() => undefined)
+      this.#cleanUp = this.#endAfterLoss(loss).catch(() => undefined)
     })
-    space.start()
-    // A log that only reads needs that day too, for its floors.
-    if (readOnly === undefined || feed.lastId > 0n)
-      this.#parts.upgradeDay.begin(this.#parts.history.unmarkedName)
     if (readOnly !== undefined) return void committer.close(readOnly)
     time.begin(feed.lastId)
-    if (!store.root.isOffline) return this.startUpkeep()
-    this.#parts.access.onlyReads = true
-    store.root.on('write', this.startUpkeep)
+    if (!store.root.isOffline) return this.start()
+    // A directory without its bucket starts only when the program has written.
+    access.onlyReads = true
+    store.root.on('write', this.start)
   }
 
-  /** Starts the work that writes by itself. */
-  readonly startUpkeep = (): void => {
-    const { store, retention, labelMerges, blockMerges } = this.#parts
-    if (this.#hasUpkeep || this.#closing !== undefined) return
-    this.#hasUpkeep = true
-    this.#parts.access.onlyReads = false
-    store.root.off('write', this.startUpkeep)
-    this.#parts.erasures.insist()
-    retention.start()
-    labelMerges.start()
-    blockMerges.start()
-    this.#parts.timeMerges.start()
-    this.findWaiting()
+  /** Starts the work that writes by itself, unless it has started. */
+  readonly start = (): void => {
+    if (this.#isStarted || this.#closing !== undefined) return
+    this.#isStarted = true
+    this.#writing.access.onlyReads = false
+    this.#state.store.root.off('write', this.start)
+    for (const plugin of this.#plugins) plugin.start?.()
   }
 
-  findWaiting(): void {
-    if (this.#hasUpkeep && this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
-  }
-
-  /** Makes closing wait for an append that still reads after its commit. */
-  finish<Result>(append: Promise<Result>): Promise<Result> {
-    return keptIn(this.#appends, append)
-  }
-
-  /** Lets a trim read and write until its end, even if the log closes meanwhile. */
-  finishTrim<Result>(trim: () => Promise<Result>): Promise<Result> {
-    return keptIn(this.#trims, this.#parts.access.finish(trim))
+  /**
+   * After a failed write, no event will come for those who wait, but the stored ones can still be read. A member of a
+   * cluster keeps those who wait, because it opens its log again as soon as the cluster takes writes.
+   */
+  endWaits(failure: GoetheError): void {
+    const { store, recent } = this.#state
+    if (this.#isStoreGone || store.root.localCopy !== undefined) return
+    for (const plugin of this.#plugins) plugin.fail?.(failure)
+    recent.endWaits(failure)
   }
 
   close(): Promise<void> {
     return (this.#closing ??= this.#close())
   }
 
-  /** Ends all calls. A log whose store was cleared does not close by itself, because that would close the store. */
-  async #lose({ type, error, removeRemains }: StoreLoss): Promise<void> {
-    const { access, committer, store } = this.#parts
+  async #close(): Promise<void> {
+    const { store, recent, feed } = this.#state
+    const { access, committer, cursors } = this.#writing
+    access.close()
+    store.root.beginClose?.()
+    for (const plugin of this.#plugins) await plugin.stop?.()
+    await cursors.queued()
+    for (const plugin of this.#plugins) await plugin.finish?.()
+    await committer.close(closedError)
+    await this.appends.settled()
+    recent.close(closedError())
+    for (const plugin of this.#plugins) await plugin.close?.()
+    this.#reading.removals.close()
+    feed.close()
+    await this.#cleanUp
+    await store.close()
+    this.#onClose()
+  }
+
+  async #handOver(reason: GoetheError): Promise<void> {
+    // Clients of a server retry this code, so their live readers continue on the next writer.
+    if (reason.code === 'GOETHE_UNAVAILABLE') this.#state.recent.endWaits(reason)
+    await Promise.all(this.#plugins.flatMap((plugin) => plugin.handOver?.(reason) ?? []))
+  }
+
+  /** The store is gone, so nothing can be written or read any more. */
+  #loseStore(error: GoetheError): void {
+    this.#isStoreGone = true
+    this.#writing.committer.fail(error)
+    this.#reading.blocks.close()
+    for (const plugin of this.#plugins) plugin.fail?.(error)
+    this.#state.recent.close(error)
+  }
+
+  /**
+   * Ends all calls after the application has closed or cleared the database. A log whose store was cleared does not
+   * close by itself, because that would close the store.
+   */
+  async #endAfterLoss({ type, error, removeRemains }: StoreLoss): Promise<void> {
+    const { store } = this.#state
+    const { access, committer } = this.#writing
     const isFirstLoss = this.#cleanUp === undefined
     if (isFirstLoss) {
       access.close(() => copyOfError(error))
-      this.#parts.fail(error)
+      this.#loseStore(error)
     }
     // If it need not wait, the rest comes before the application's next use of the database.
     if (committer.isWriting) await store.written()
@@ -94,48 +154,4 @@ export class LogLifecycle {
     store.release()
     this.close().catch(() => undefined)
   }
-
-  /** Call this when the program ends, after its consumers. A replica closes with each change of the leader, and lives on. */
-  async applyRetention(): Promise<void> {
-    const { access, committer, counts, retention, store } = this.#parts
-    if (!this.#hasUpkeep || store.root.localCopy !== undefined) return
-    await committer.settled()
-    if (counts.events > 0 && committer.failure === undefined)
-      await access.finish(() => retention.runIfNeverRun())
-  }
-
-  async #close(): Promise<void> {
-    const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
-      this.#parts
-    this.#parts.access.close()
-    store.root.beginClose?.()
-    this.#parts.throttle.end()
-    await this.#parts.dueTimer.close()
-    await retention.close()
-    await labelMerges.close()
-    await blockMerges.close()
-    await this.#parts.timeMerges.close()
-    await this.#parts.packs.close()
-    await groups.close(closedError())
-    await this.#parts.reports.settled()
-    await this.#parts.cursors.queued()
-    await Promise.allSettled(this.#trims)
-    await this.applyRetention()
-    await this.#parts.erasures.close()
-    await committer.close(closedError)
-    await Promise.allSettled(this.#appends)
-    recent.close(closedError())
-    await space.close()
-    this.#parts.removals.close()
-    feed.close()
-    await this.#cleanUp
-    await store.close()
-    this.#onClose()
-  }
-}
-
-/** Not an async function, whose frame would push the program's own call out of an error's stack. */
-function keptIn<Result>(calls: Set<Promise<unknown>>, call: Promise<Result>): Promise<Result> {
-  calls.add(call)
-  return call.finally(() => calls.delete(call))
 }

@@ -44,17 +44,18 @@ interface TopicFacts {
 
 export class Removals implements RemovalFeed {
   listener: RemovalFeed['listener']
-  /** Called when copies of events must leave the memory: after an erasure, and when the log closes. */
-  onErasure: () => void = () => undefined
   readonly #store: Store
   readonly #logId: string
+  readonly #onErasure: () => void
   readonly #recent = new ErasedTopics()
   readonly #ofTopic = new Map<string, Version>()
   readonly #ofSeveral = new Map<string, Version>()
   #isListening = false
   #isClosed = false
 
-  constructor(store: Store, logId: string) {
+  /** `onErasure` is called when copies of events must leave the memory: after an erasure, and when the log closes. */
+  constructor(store: Store, logId: string, onErasure: () => void) {
+    this.#onErasure = onErasure
     this.#store = store
     this.#logId = logId
   }
@@ -117,7 +118,7 @@ export class Removals implements RemovalFeed {
     if (spans === undefined) {
       // A replica that jumps to a checkpoint does not learn which events were erased.
       this.#recent.noteAll()
-      this.onErasure()
+      this.#onErasure()
       return
     }
     for (const span of spans) if (nameStartOfSpan(span) === undefined) this.#note(span.topic, true)
@@ -127,7 +128,7 @@ export class Removals implements RemovalFeed {
     this.#isClosed = true
     this.#store.root.off('write', this.#onWrite)
     this.listener?.clear()
-    this.onErasure()
+    this.#onErasure()
   }
 
   readonly #onWrite = (operations: WrittenOperation[]): void => {
@@ -150,7 +151,7 @@ export class Removals implements RemovalFeed {
       else if (!isOwnTopic(topic)) version.trimmedTopic = Promise.resolve(topic)
     }
     this.listener?.noteRemoval(topic, isErasure)
-    if (isErasure) this.onErasure()
+    if (isErasure) this.#onErasure()
   }
 
   #version(topics: CheckedTopics): Version {

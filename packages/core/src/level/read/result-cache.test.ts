@@ -6,7 +6,7 @@ import { ResultCache, resultCacheBytes } from './result-cache.js'
 
 async function cachedResult() {
   const store = await Store.open(new MemoryLevel() as never, 'os')
-  const removals = new Removals(store, 'log')
+  const removals = new Removals(store, 'log', () => {})
   const cache = new ResultCache(removals, 10_000)
   expect(cache.find('orders', undefined, true)).toBeUndefined()
   const result = cache.find('orders', undefined, true)!

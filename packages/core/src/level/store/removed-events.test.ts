@@ -35,7 +35,7 @@ it('what was removed during a compaction waits for the next one', () => {
 
 it('keys that are no blocks are left out, such as those that a compaction deletes', () => {
   const removed = new RemovedEvents(events)
-  removed.onChange = () => expect.unreachable()
+  removed.changes.add(() => expect.unreachable())
   for (const key of [events.topicPrefix('orders'), block('orders', 5n)]) {
     removed.noteBlock(new Uint8Array([...key, ...new Uint8Array(9)]))
   }

@@ -21,7 +21,7 @@ import { type CursorRecord, newCursorRecord } from '../../../contract/format/cur
 import { hasNoPosition } from '../../cursor/same-name-cursors.js'
 import type { Redactor } from '../../../contract/format/redaction-mark.js'
 
-interface GroupsContext extends Omit<
+export interface GroupsContext extends Omit<
   GroupContext,
   'onFull' | 'onNarrowed' | 'onDelayed' | 'onDeadLetter' | 'onEnd' | 'inherit' | 'isInheriting'
 > {

@@ -13,7 +13,7 @@ import type { Packs } from '../merges/packs.js'
 import type { TrimThrottle } from './trim-throttle.js'
 import type { Erasures } from './space/erasures.js'
 import type { TrimWatches } from '../../state/trim-watches.js'
-import type { UnerasedTrims } from '../../state/unerased-trims.js'
+import type { UnerasedTrims } from './unerased-trims.js'
 import type { EarlyRetentions } from '../../store/early-retentions.js'
 import type { CursorStore } from '../../cursor/cursor-store.js'
 

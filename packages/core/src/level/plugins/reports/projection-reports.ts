@@ -59,7 +59,7 @@ interface ReportsContext {
   readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
   /** See `LogAccess.onlyReads`. */
   onlyReads(): boolean
-  /** See `Erasures.oblige`. */
+  /** See `erasureOperations`. */
   oblige(spans: readonly EventSpan[]): StoreOperation[]
 }
 

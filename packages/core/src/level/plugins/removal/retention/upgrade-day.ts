@@ -12,7 +12,7 @@ export class UpgradeDay {
   readonly #log: object
   readonly #time: RetentionTime
   readonly #stored: UpgradeMeta | undefined
-  readonly #context: () => TrimContext
+  readonly #context: TrimContext
   /** The day begins again at the next opening unless a write stores this. */
   #unstored: UpgradeMeta | undefined
   #hasWarned = false
@@ -21,7 +21,7 @@ export class UpgradeDay {
     log: object,
     time: RetentionTime,
     stored: UpgradeMeta | undefined,
-    context: () => TrimContext,
+    context: TrimContext,
   ) {
     this.#log = log
     this.#time = time
@@ -38,7 +38,7 @@ export class UpgradeDay {
 
   /** Store the start of a day that has begun at this opening. */
   operations(): StoreOperation[] {
-    return this.#unstored ? [upgradeOperation(this.#context().store, this.#unstored)] : []
+    return this.#unstored ? [upgradeOperation(this.#context.store, this.#unstored)] : []
   }
 
   noteStored(): void {
@@ -49,7 +49,7 @@ export class UpgradeDay {
   async warnOnce(topics: Iterable<string>, isInterrupted: () => boolean): Promise<void> {
     const upgradedAt = this.#time.recentUpgrade
     if (upgradedAt === undefined || this.#hasWarned) return
-    const { byTime, states, readPeriod } = this.#context()
+    const { byTime, states, readPeriod } = this.#context
     for (const topic of topics) {
       if (isInterrupted()) return
       if (await isInOrder(byTime.lists, topic).catch(unlessDamaged)) continue

@@ -20,11 +20,11 @@ import {
   type EventSpan,
   type PendingErasure,
   nameStartOfSpan,
-  pendingErasureEntry,
   pendingErasuresPrefix,
   readPendingErasure,
 } from '../../../store/erasure-records.js'
 import { appendId, within } from '../../../store/keyspace.js'
+import { erasureOperations } from '../../../store/pending-erasure.js'
 import type { EmptyRange } from '../../../store/removed-events.js'
 import type { Store, StoreOperation } from '../../../store/store.js'
 import { StoreCompaction } from '../../../store/store-compaction.js'
@@ -104,11 +104,9 @@ export class Erasures {
     }
   }
 
-  /** Returns the operations that store a pending erasure. In a store without files, the erasure only notifies readers. */
+  /** Returns the operations that store a pending erasure. */
   oblige(spans: readonly EventSpan[], atId = this.#context.lastId()): StoreOperation[] {
-    const [key, value] = pendingErasureEntry(this.#context.store, atId, spans)
-    const put = { type: 'put', key, value } as const
-    return this.#compaction === undefined ? [put, { type: 'del', key }] : [put]
+    return erasureOperations(this.#context.store, spans, atId)
   }
 
   note(erasure: PendingErasure): void {

@@ -101,10 +101,10 @@ export class SpaceRecovery {
       if (isQuiet() && (commits?.entries ?? 0) >= deletedCommitsMin)
         await this.#dropDeleted(compaction, this.#removed.take(commits!).range)
     })
-    this.#removed.onChange = () => {
+    this.#removed.changes.add(() => {
       this.#removals++
       large.beginIn(compactionDelayMs)
-    }
+    })
     this.#newJob(() => this.#compactLeftovers(compaction)).beginIn(leftoversDelayMs)
     this.#watchReads(compaction)
   }
