@@ -1,6 +1,17 @@
-/** The calls that a client waits for when it closes. */
+import { closedError } from './connection/error-kinds.js'
+
+/** The calls of a client. When it closes, it waits for those in flight, and refuses later ones. */
 export class CallsInFlight {
   readonly #ends = new Set<Promise<void>>()
+  #closing: Promise<void> | undefined
+
+  get isOpen(): boolean {
+    return this.#closing === undefined
+  }
+
+  assertOpen(): void {
+    if (this.#closing !== undefined) throw closedError()
+  }
 
   /** Resolves or rejects as the call does. */
   async add<Result>(call: Promise<Result>): Promise<Result> {
@@ -19,5 +30,10 @@ export class CallsInFlight {
   /** Resolves when the present calls have ended. */
   async ended(): Promise<void> {
     await Promise.all(this.#ends)
+  }
+
+  /** Calls `close` only the first time. Until that function returns, it may still begin calls. */
+  closeOnce(close: () => Promise<void>): Promise<void> {
+    return (this.#closing ??= close())
   }
 }

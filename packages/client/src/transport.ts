@@ -1,0 +1,106 @@
+/** What `remote-log.ts` needs of a protocol. `grpc-transport.ts` and `web/http-transport.ts` supply it. */
+import type {
+  AbortSignalLike,
+  BasicLogApi,
+  Clock,
+  ConsumerOptions,
+  DeleteTopicOptions,
+  DisposableReader,
+  GoetheError,
+  LogEvent,
+  ReadOptions,
+  ReadTopics,
+  Receipt,
+  RedactOptions,
+  RedactResult,
+  TopicSelector,
+  TrimResult,
+} from '@goethe/core'
+import type {
+  AppendPart,
+  CheckedCursor,
+  ConsumerShell,
+  CursorTransport,
+  OwnTrimOptions,
+} from '@goethe/core/internal'
+import type { CallsInFlight } from './calls-in-flight.js'
+import type { OnRetry } from './connection/error-kinds.js'
+import type { ReleaseCheck } from './release-check.js'
+import type { StartsServer, TimeStarts } from './time-starts.js'
+
+export interface Transport<Consumer extends EndableConsumer> extends StartsServer {
+  readonly clock: Clock
+  readonly calls: CallsInFlight
+  readonly release: ReleaseCheck
+  readonly operations: Operations
+  append(part: AppendPart, signal: AbortSignalLike | undefined): Promise<Receipt>
+  appendAll(parts: readonly AppendPart[], signal: AbortSignalLike | undefined): Promise<Receipt[]>
+  /** Throws ArgumentError for wrong arguments. */
+  read<Event extends LogEvent>(
+    topics: ReadTopics,
+    options: ReadOptions,
+    starts: TimeStarts,
+    log: BasicLogApi,
+  ): DisposableReader<Event>
+  cursor(cursor: CheckedCursor): CursorTransport
+  /** Throws ArgumentError for wrong arguments. */
+  consumer(
+    starts: TimeStarts,
+    topics: ReadTopics,
+    consumer: string,
+    options: ConsumerOptions | undefined,
+    onEnd: () => void,
+  ): Consumer
+  /** The first step of closing. Resolves when no append waits for a response. */
+  finishAppends(): Promise<void>
+  /** The last step of closing. */
+  disconnect(): void
+}
+
+export interface EndableConsumer extends ConsumerShell {
+  end(error: GoetheError): Promise<void>
+}
+
+/**
+ * The requests of the log's operations. Each checks its arguments, and rejects instead of throwing. A list has one
+ * page, `describe` lacks the span of times, and the times of a removal are exact.
+ */
+export interface Operations extends Pick<
+  BasicLogApi,
+  | 'scheduled'
+  | 'runScheduled'
+  | 'seek'
+  | 'topics'
+  | 'describe'
+  | 'histogram'
+  | 'cursors'
+  | 'previewRemoval'
+  | 'projections'
+  | 'reportProjection'
+  | 'replayDeadLetters'
+  | 'settleDeadLetter'
+  | 'discardDeadLetters'
+  | 'describeConsumer'
+  | 'pauseConsumer'
+  | 'resumeConsumer'
+  | 'retryNow'
+  | 'setHold'
+  | 'setRetention'
+  | 'history'
+> {
+  trim(topic: string, options: OwnTrimOptions): Promise<TrimResult>
+  /** Gives the warnings of the response once for each `log`. */
+  redact(topics: TopicSelector, options: RedactOptions, log: object): Promise<RedactResult>
+  /** Waits a while for the erasure that an earlier response has named, or with 0n for the present one. */
+  waitForErasure(upTo: bigint, signal: AbortSignalLike | undefined): Promise<Erasure>
+  deleteTopic(
+    topic: string,
+    options: DeleteTopicOptions | undefined,
+    onRetry: OnRetry,
+  ): Promise<unknown>
+}
+
+interface Erasure {
+  readonly erased: boolean
+  readonly upTo: bigint
+}

@@ -1,0 +1,119 @@
+/** Gives `remote-log.ts` its appends, reads, cursors, consumers and operations over HTTP. */
+import type {
+  AbortSignalLike,
+  BasicLogApi,
+  Clock,
+  ConsumerOptions,
+  DisposableReader,
+  LogEvent,
+  ReadOptions,
+  ReadTopics,
+  Receipt,
+} from '@goethe/core'
+import {
+  type AppendPart,
+  type CheckedCursor,
+  type CursorTransport,
+  checkRead,
+  exactPeriod,
+  lostTopic,
+} from '@goethe/core/internal'
+import { CallsInFlight } from '../calls-in-flight.js'
+import type { AppendGate } from '../connection/append-gate.js'
+import { ReleaseCheck } from '../release-check.js'
+import type { TimeStarts } from '../time-starts.js'
+import type { Operations, Transport } from '../transport.js'
+import { AppendSender } from './append/append-sender.js'
+import { WebConsumer } from './consume/web-consumer.js'
+import { httpCursor } from './http-cursor.js'
+import { httpOperations } from './http-operations.js'
+import { EventPages } from './read/event-pages.js'
+import { WebReader, withoutGaps } from './read/event-reader.js'
+import { LiveEvents } from './read/live-events.js'
+import type { Requests } from './requests.js'
+
+interface StatusJson {
+  readonly keepsTimes?: boolean
+  readonly placesTimes?: boolean
+}
+
+export class HttpTransport implements Transport<WebConsumer> {
+  readonly calls: CallsInFlight = new CallsInFlight()
+  readonly clock: Clock
+  readonly gate: AppendGate
+  readonly release: ReleaseCheck
+  readonly operations: Operations
+  readonly #requests: Requests
+  readonly #sender: AppendSender
+
+  constructor(requests: Requests) {
+    this.clock = requests.options.clock
+    this.gate = requests.gate
+    this.#requests = requests
+    this.#sender = new AppendSender(requests)
+    this.release = new ReleaseCheck({
+      gate: this.gate,
+      status: () => this.status(),
+      refuseUnsent: (error) => this.#sender.refuseUnsent(error),
+    })
+    this.operations = httpOperations(requests, this.calls)
+  }
+
+  status(signal?: AbortSignalLike): Promise<StatusJson> {
+    return this.#requests.call({ path: '/status', mayLackRoute: true }, signal)
+  }
+
+  append(part: AppendPart, signal: AbortSignalLike | undefined): Promise<Receipt> {
+    return this.#sender.append(part, signal)
+  }
+
+  appendAll(parts: readonly AppendPart[], signal: AbortSignalLike | undefined): Promise<Receipt[]> {
+    return this.#sender.appendAll(parts, signal)
+  }
+
+  read<Event extends LogEvent>(
+    topics: ReadTopics,
+    options: ReadOptions,
+    starts: TimeStarts,
+    log: BasicLogApi,
+  ): DisposableReader<Event> {
+    const { bounds, follow, ...checked } = checkRead(topics, options, this.clock)
+    const { match, to, limit, refusesGaps } = bounds
+    const period = exactPeriod(options, this.clock)
+    const request = { ...checked, match, to, period, limit, refusesGaps, signal: options.signal }
+    const { selector, from, consistency, signal } = request
+    const time = from.type === 'id' ? from.time : undefined
+    const open =
+      time === undefined
+        ? () => new (follow ? LiveEvents : EventPages)(this.#requests, request)
+        : async () => {
+            const id = await starts.idOf(selector, time, { consistency, signal })
+            return new LiveEvents(this.#requests, { ...request, from: { type: 'id', id } })
+          }
+    const openChecked = async () =>
+      withoutGaps(await open(), (trimmedAfter) => lostTopic(log, topics, { trimmedAfter }))
+    return new WebReader<Event>(refusesGaps ? openChecked : open, signal, !follow)
+  }
+
+  cursor(cursor: CheckedCursor): CursorTransport {
+    return httpCursor(this.#requests, cursor)
+  }
+
+  consumer(
+    starts: TimeStarts,
+    topics: ReadTopics,
+    consumer: string,
+    options: ConsumerOptions | undefined,
+    onEnd: () => void,
+  ): WebConsumer {
+    return new WebConsumer(this.#requests, starts, topics, consumer, options, onEnd)
+  }
+
+  finishAppends(): Promise<void> {
+    return this.#sender.idle()
+  }
+
+  disconnect(): void {
+    this.#requests.close()
+  }
+}
