@@ -171,15 +171,11 @@ export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, 
   }
 
   async _clear(options: IteratorOptions): Promise<void> {
-    const keys = this.#store.level.keys<Bytes>({ ...options, keyEncoding: 'view' })
-    try {
-      for (;;) {
-        const some = await keys.nextv(clearKeysMax)
-        if (some.length === 0) return
-        await this._batch(some.map((key) => ({ type: 'del', key })))
-      }
-    } finally {
-      await keys.close()
+    await using keys = this.#store.level.keys<Bytes>({ ...options, keyEncoding: 'view' })
+    for (;;) {
+      const some = await keys.nextv(clearKeysMax)
+      if (some.length === 0) return
+      await this._batch(some.map((key) => ({ type: 'del', key })))
     }
   }
 

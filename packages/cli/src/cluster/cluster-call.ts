@@ -25,10 +25,6 @@ export async function withCluster(
       exitCode: exitCode.wrongUsage,
     })
   }
-  const client = await openServer(place)
-  try {
-    await work(client)
-  } finally {
-    await client.close()
-  }
+  await using client = await openServer(place)
+  await work(client)
 }

@@ -9,13 +9,9 @@ export async function leaderBucket(
 ): Promise<ServerStatus['bucket']> {
   const address = members.find((one) => one.member === leader)?.address
   if (leader === member || !address) return undefined
-  const client = await openServer(
+  await using client = await openServer(
     { ...place, address: `goethe://${address}` },
     { deadlineMs: 5000 },
   )
-  try {
-    return (await client.status()).bucket
-  } finally {
-    await client.close()
-  }
+  return (await client.status()).bucket
 }

@@ -22,45 +22,41 @@ export async function* examineServer(
   ownVersion: string,
 ): AsyncGenerator<Finding> {
   // Throws if the address, the token or a certificate is invalid.
-  const client = await openServer(place, { deadlineMs: timeoutMs })
-  try {
-    const { host, port } = hostOf(place.address)
-    const refusal = await reach(host, port)
-    if (refusal !== undefined) {
-      yield bad(
-        'network',
-        `No server answers at ${host}:${port} (${refusal}).`,
-        place.isDefault
-          ? 'Start a server with goethe serve --data DIRECTORY, or choose a log with --server, --data or --postgres.'
-          : 'Check that the server is running, that it listens on this address (not only on ' +
-              '127.0.0.1), and that no firewall blocks the connection.',
-      )
-      return
-    }
-    yield good('network', `${host}:${port} can be reached.`)
-    const status = await statusOf(client, place)
-    if ('state' in status) {
-      yield status
-      return
-    }
-    const cluster = await clusterOf(client)
-    yield versions(status.status, ownVersion)
-    yield followerFinding(status.status, cluster) ?? appends(status.status)
-    // The findings about the cluster tell of a leader that is away.
-    const shipped =
-      cluster === undefined || 'state' in cluster
-        ? undefined
-        : await leaderBucket(cluster, place).catch(() => undefined)
-    yield* bucketFindings(status.status.bucket ?? shipped)
-    yield* await databaseFindings(status.status)
-    yield clocks(status.clockDifferenceMs)
-    yield* clusterFindings(cluster)
-    yield encryption(place, host)
-    yield await rights(client)
-    if (status.status.postgres?.isReachable !== false) yield* trimFindings(client)
-  } finally {
-    await client.close()
+  await using client = await openServer(place, { deadlineMs: timeoutMs })
+  const { host, port } = hostOf(place.address)
+  const refusal = await reach(host, port)
+  if (refusal !== undefined) {
+    yield bad(
+      'network',
+      `No server answers at ${host}:${port} (${refusal}).`,
+      place.isDefault
+        ? 'Start a server with goethe serve --data DIRECTORY, or choose a log with --server, --data or --postgres.'
+        : 'Check that the server is running, that it listens on this address (not only on ' +
+            '127.0.0.1), and that no firewall blocks the connection.',
+    )
+    return
   }
+  yield good('network', `${host}:${port} can be reached.`)
+  const status = await statusOf(client, place)
+  if ('state' in status) {
+    yield status
+    return
+  }
+  const cluster = await clusterOf(client)
+  yield versions(status.status, ownVersion)
+  yield followerFinding(status.status, cluster) ?? appends(status.status)
+  // The findings about the cluster tell of a leader that is away.
+  const shipped =
+    cluster === undefined || 'state' in cluster
+      ? undefined
+      : await leaderBucket(cluster, place).catch(() => undefined)
+  yield* bucketFindings(status.status.bucket ?? shipped)
+  yield* await databaseFindings(status.status)
+  yield clocks(status.clockDifferenceMs)
+  yield* clusterFindings(cluster)
+  yield encryption(place, host)
+  yield await rights(client)
+  if (status.status.postgres?.isReachable !== false) yield* trimFindings(client)
 }
 
 function hostOf(address: string): { host: string; port: number } {

@@ -20,16 +20,12 @@ export async function confirm(
       exitCode: exitCode.wrongUsage,
     })
   }
-  const lines = createInterface({ input: shell.input, output: shell.notes.stream })
+  using lines = createInterface({ input: shell.input, output: shell.notes.stream })
   // While readline reads, it receives Ctrl-C instead of the process. On Windows, `process.kill` would
   // end the process without calling its listeners.
   lines.once('SIGINT', () => process.emit('SIGINT', 'SIGINT'))
-  try {
-    const answer = await lines.question(`${question} [y/N] `, { signal: shell.signal })
-    if (/^y(es)?$/i.test(answer.trim())) return
-  } finally {
-    lines.close()
-  }
+  const answer = await lines.question(`${question} [y/N] `, { signal: shell.signal })
+  if (/^y(es)?$/i.test(answer.trim())) return
   throw new Ending('Cancelled: nothing was changed', exitCode.failed)
 }
 

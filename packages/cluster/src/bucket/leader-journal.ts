@@ -92,14 +92,10 @@ async function* entriesOf(
 ): AsyncGenerator<SnapshotEntry[], void> {
   await root.checkTables?.()
   const options = { ...views, snapshot, highWaterMarkBytes: pageBytes }
-  const iterator = level.iterator<Uint8Array, Uint8Array>(options)
-  try {
-    for (;;) {
-      const entries = await iterator.nextv(1000)
-      if (entries.length === 0) return await root.checkTables?.()
-      yield entries
-    }
-  } finally {
-    await iterator.close()
+  await using iterator = level.iterator<Uint8Array, Uint8Array>(options)
+  for (;;) {
+    const entries = await iterator.nextv(1000)
+    if (entries.length === 0) return await root.checkTables?.()
+    yield entries
   }
 }

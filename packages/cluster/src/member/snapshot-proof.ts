@@ -23,12 +23,8 @@ export class SnapshotProof {
 
   /** Rejects with GOETHE_WRITE_FAILED unless the reopened store has what was observed. */
   async check({ level, applied }: AppliedStore): Promise<void> {
-    const iterator = level.keys()
-    try {
-      while ((await iterator.nextv(keysMax)).length > 0);
-    } finally {
-      await iterator.close()
-    }
+    await using iterator = level.keys()
+    while ((await iterator.nextv(keysMax)).length > 0);
     if (iterator.count === this.#keys && applied.lsn === this.#lsn) return
     throw new GoetheError(
       'GOETHE_WRITE_FAILED',

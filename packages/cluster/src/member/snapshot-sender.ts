@@ -142,7 +142,7 @@ async function* framesOf(
   { store, snapshot }: Session,
   { after, entriesBefore }: SnapshotRequest,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const iterator = store.level.iterator<Uint8Array, Uint8Array>({
+  await using iterator = store.level.iterator<Uint8Array, Uint8Array>({
     ...(after !== undefined && { gt: after }),
     snapshot,
     keyEncoding: 'view',
@@ -151,25 +151,21 @@ async function* framesOf(
     ...{ highWaterMarkBytes: frameBytes },
   })
   let count = entriesBefore
-  try {
-    let frame: SnapshotEntry[] = []
-    let bytes = 0
-    for (;;) {
-      const entries = await iterator.nextv(1000)
-      if (entries.length === 0) break
-      for (const entry of entries) {
-        frame.push(entry)
-        bytes += entry[0].length + entry[1].length
-        count++
-        if (bytes < frameBytes) continue
-        yield encodeSnapshotFrame({ type: 'entries', entries: frame })
-        frame = []
-        bytes = 0
-      }
+  let frame: SnapshotEntry[] = []
+  let bytes = 0
+  for (;;) {
+    const entries = await iterator.nextv(1000)
+    if (entries.length === 0) break
+    for (const entry of entries) {
+      frame.push(entry)
+      bytes += entry[0].length + entry[1].length
+      count++
+      if (bytes < frameBytes) continue
+      yield encodeSnapshotFrame({ type: 'entries', entries: frame })
+      frame = []
+      bytes = 0
     }
-    if (frame.length > 0) yield encodeSnapshotFrame({ type: 'entries', entries: frame })
-    yield encodeSnapshotFrame({ type: 'end', entries: count })
-  } finally {
-    await iterator.close()
   }
+  if (frame.length > 0) yield encodeSnapshotFrame({ type: 'entries', entries: frame })
+  yield encodeSnapshotFrame({ type: 'end', entries: count })
 }

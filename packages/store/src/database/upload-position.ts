@@ -148,24 +148,20 @@ export class UploadPosition {
     }
     async function* entries(): AsyncGenerator<Entry[], void, undefined> {
       await upkeep.checkTables()
-      const iterator = level.iterator({ snapshot, highWaterMarkBytes: 256 * 1024 })
-      try {
-        for (;;) {
-          const stored = await iterator.nextv(entriesPerRead)
-          if (stored.length === 0) return await upkeep.checkTables()
-          for (let from = 0, to = 0; from < stored.length; from = to) {
-            for (let bytes = 0; to < stored.length && bytes < windowBytes; to++)
-              bytes += values.placeOf(stored[to]![1])?.length ?? 0
-            const some = stored.slice(from, to)
-            const found = await values.resolve(some.map(([, value]) => value))
-            found.forEach(checkIntact)
-            yield some.flatMap(([key], at): Entry[] =>
-              receiptKey.equals(key) ? [] : [[key, found[at]!]],
-            )
-          }
+      await using iterator = level.iterator({ snapshot, highWaterMarkBytes: 256 * 1024 })
+      for (;;) {
+        const stored = await iterator.nextv(entriesPerRead)
+        if (stored.length === 0) return await upkeep.checkTables()
+        for (let from = 0, to = 0; from < stored.length; from = to) {
+          for (let bytes = 0; to < stored.length && bytes < windowBytes; to++)
+            bytes += values.placeOf(stored[to]![1])?.length ?? 0
+          const some = stored.slice(from, to)
+          const found = await values.resolve(some.map(([, value]) => value))
+          found.forEach(checkIntact)
+          yield some.flatMap(([key], at): Entry[] =>
+            receiptKey.equals(key) ? [] : [[key, found[at]!]],
+          )
         }
-      } finally {
-        await iterator.close()
       }
     }
     return { position, entries, close }
