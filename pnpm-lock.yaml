@@ -754,9 +754,6 @@ importers:
       pg:
         specifier: ^8.23.1
         version: 8.23.1
-      picocolors:
-        specifier: ^1.1.1
-        version: 1.1.1
       string-width:
         specifier: ^9.0.0
         version: 9.0.0

@@ -115,7 +115,7 @@ test('a handler loads no gRPC and no store', async () => {
 
 test.each(['--version', '--help'])('goethe %s loads no command and no log', async (flag) => {
   const { packages } = await loadedBy(join(dist, 'main.js'), flag)
-  expect(packages).toEqual(['@goethe/cli', 'commander', 'picocolors'])
+  expect(packages).toEqual(['@goethe/cli', 'commander'])
 })
 
 interface Loaded {

@@ -9,7 +9,7 @@ import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { placeOf } from '../opening/log-place.js'
 import { withManual } from '../output/manual.js'
-import type { Colors } from '../output/output.js'
+import type { Colors } from '../output/colors.js'
 import type { Shell } from '../shell.js'
 import { version } from '../version.js'
 

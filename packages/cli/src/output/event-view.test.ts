@@ -1,11 +1,11 @@
 import { LogEvent } from '@goethe/core'
 import { EventAttributes } from '@goethe/core/internal'
-import picocolors from 'picocolors'
 import { expect, test } from 'vitest'
+import { createColors } from './colors.js'
 import { eventFields, eventLine } from './event-view.js'
 import { jsonLine } from './json-line.js'
 
-const colors = picocolors.createColors(false)
+const colors = createColors(false)
 
 /** An event with metadata as a client in another language may have written it. */
 const event = new LogEvent(

@@ -1,7 +1,7 @@
 import type { LogEvent } from '@goethe/core'
 import type { TimeZone } from '@goethe/core/internal'
 import { JsonText } from './json-line.js'
-import type { Colors } from './output.js'
+import type { Colors } from './colors.js'
 import {
   type PayloadForm,
   escapeControls,

@@ -1,12 +1,9 @@
 import { once } from 'node:events'
 import type { Writable } from 'node:stream'
-import picocolors from 'picocolors'
 import { Ending } from '../ending.js'
+import { type Colors, createColors } from './colors.js'
 import { exitCode } from './exit-code.js'
 import { jsonLine } from './json-line.js'
-
-/** Functions that colour text, or leave it unchanged if the stream has no colours. */
-export type Colors = ReturnType<typeof picocolors.createColors>
 
 /** A stream that may be a terminal. */
 export type OutputStream = Writable & { isTTY?: boolean; columns?: number }
@@ -35,7 +32,7 @@ export class Output {
     this.stream = stream
     this.isTerminal = stream.isTTY === true
     const plain = (environment['NO_COLOR'] ?? '') !== '' || environment['TERM'] === 'dumb'
-    this.colors = picocolors.createColors(this.isTerminal && !plain)
+    this.colors = createColors(this.isTerminal && !plain)
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (this.#closed) return
       this.#closed = true

@@ -1,5 +1,5 @@
-import { createColors } from 'picocolors'
 import { expect, test } from 'vitest'
+import { createColors } from './colors.js'
 import { tableLines } from './table.js'
 
 test.each([

@@ -12,7 +12,7 @@ import type {
   UndoCause,
 } from '@goethe/workflows'
 import { formatTime } from '../arguments/time.js'
-import type { Colors } from '../output/output.js'
+import type { Colors } from '../output/colors.js'
 import { escapeControls } from '../output/payload.js'
 import { fieldLines, tableLines } from '../output/table.js'
 
