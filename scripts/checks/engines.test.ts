@@ -26,12 +26,12 @@ function installedWith(folder: string, found = new Map<string, any>()): Map<stri
 
 // If `engines` of a package exclude the installed Node.js, npm only warns, but Yarn 1 refuses to
 // install it.
-test('everything that the command line installs accepts Node 26.0', () => {
+test('everything that the command line installs accepts Node 26.15', () => {
   const manifests = [...installedWith(join(root, 'packages/cli')).values()]
   expect(manifests.length).toBeGreaterThan(50)
   const newer = manifests.filter(({ engines }) => {
     const [, major, minor = 0] = /^>=\s*(\d+)(?:\.(\d+))?/.exec(engines?.node ?? '') ?? []
-    return Number(major) > 26 || (Number(major) === 26 && Number(minor) > 0)
+    return Number(major) > 26 || (Number(major) === 26 && Number(minor) > 15)
   })
   expect(newer.map(({ name, version }) => `${name}@${version}`)).toEqual([])
 })

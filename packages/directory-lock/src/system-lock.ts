@@ -64,9 +64,11 @@ export function systemLock(): SystemLock {
   // Bun and Deno can load the addon, but crash when it calls functions of libuv that they lack. They get no
   // warning, because no installation would help.
   if ('bun' in process.versions || 'deno' in process.versions) return noLock
-  // The addon would end Node.js 20 with a segmentation fault, and npm only warns of an old version.
-  if (Number.parseInt(process.versions.node) < 26)
-    throw new Error(`Goethe needs Node.js 26 or newer, and this is ${process.versions.node}`)
+  // npm only warns of an old version. The addon would end Node.js 20 with a segmentation fault, and early releases of
+  // Node.js 26 do not tell the free space of a disk.
+  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
+  if (major < 26 || (major === 26 && minor < 15))
+    throw new Error(`Goethe needs Node.js 26.15 or newer, and this is ${process.versions.node}`)
   try {
     return new NativeLock(loadAddon())
   } catch (error) {

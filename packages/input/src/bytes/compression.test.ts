@@ -2,7 +2,6 @@ import { Readable } from 'node:stream'
 import * as zlib from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { unpacked } from './compression.js'
-import { splitAtFrames } from './zstandard-frames.js'
 
 function chunksOf(parts: readonly Uint8Array[], size: number): Readable {
   const bytes = Buffer.concat(parts)
@@ -63,23 +62,34 @@ describe('Zstandard', () => {
     // No content, and a checksum.
     '28b52ffd 24 00 010000 99e9d851',
   ].map((hex) => Buffer.from(hex.replaceAll(' ', ''), 'hex'))
-  const split = (parts: readonly Uint8Array[], size = 1000) =>
-    all(splitAtFrames(chunksOf(parts, size)))
 
-  test('a chunk ends where its frame ends, and padding is dropped', async () => {
-    expect(await split([...frames, zeros, Buffer.from('\n')])).toEqual(frames)
-    expect(Buffer.concat(await split(frames, 1))).toEqual(Buffer.concat(frames))
-  })
+  test.each([1, 1000])(
+    'zeros and line ends may follow a frame, in chunks of %i bytes',
+    async (size) => {
+      expect(await textOf([...frames, zeros, Buffer.from('\r\n')], size)).toBe('a\nbbb\n')
+      expect(await textOf([...frames, Buffer.from('\n')], size)).toBe('a\nbbb\n')
+    },
+  )
 
-  test('a frame that is truncated at any byte is refused', async () => {
-    for (const frame of frames) {
-      for (let end = 1; end < frame.length; end++)
-        await expect(split([...frames, frame.subarray(0, end)])).rejects.toThrow('unexpected end')
-    }
-  })
+  test.each([1, 1000])(
+    'a frame that is truncated at any byte is refused, in chunks of %i bytes',
+    async (size) => {
+      for (const frame of frames) {
+        for (let end = 1; end < frame.length; end++) {
+          const chunks: Uint8Array[] = []
+          const source = unpacked(chunksOf([...frames, frame.subarray(0, end)], size), 'plays')
+          await expect(all(source, chunks)).rejects.toThrow('unexpected end')
+          expect(String(Buffer.concat(chunks))).toMatch(/^a\nbbb\n(a|b*)$/)
+        }
+      }
+    },
+  )
 
-  test('text after a frame is refused', async () => {
-    await expect(split([...frames, Buffer.from('Egmont\n')])).rejects.toThrow('other data follows')
+  test.each([
+    ['text after a frame', [Buffer.from('Egmont\n')]],
+    ['a frame after a line end', [Buffer.from('\n'), frames[1]!]],
+  ])('%s is refused', async (_, parts) => {
+    await expect(textOf([...frames, ...parts], 1000)).rejects.toThrow('other data follows')
   })
 
   test.each([0x50, 0x5f])('a file may begin with the skippable frame %i', async (first) => {

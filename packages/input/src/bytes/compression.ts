@@ -1,12 +1,10 @@
 /**
  * Recognises compressed input by its first bytes, and unpacks the formats that Node.js supports.
  */
-import { CompressionDamage, decompressed } from './decompressor.js'
+import { CompressionDamage, fromGzip, fromZstandard } from './decompressor.js'
 import { lookAhead } from './look-ahead.js'
 import { InputError } from '../input-error.js'
 import { formatOfName } from '../input-format.js'
-import { splitAtFrames } from './zstandard-frames.js'
-import { createGunzip, createZstdDecompress } from 'node:zlib'
 
 interface Compression {
   readonly name: string
@@ -22,7 +20,7 @@ interface Compression {
 
 const zstandard: Omit<Compression, 'signature'> = {
   name: 'Zstandard',
-  unpack: (packed) => decompressed(splitAtFrames(packed), createZstdDecompress()),
+  unpack: fromZstandard,
   // Without --long, zstd refuses a large window too.
   command: 'zstd -dc --long=31',
 }
@@ -42,7 +40,7 @@ const compressions: readonly Compression[] = [
   {
     name: 'gzip',
     signature: [0x1f, 0x8b],
-    unpack: (packed) => decompressed(packed, createGunzip()),
+    unpack: fromGzip,
     command: 'gzip -dc',
   },
   { signature: [0x28, 0xb5, 0x2f, 0xfd], ...zstandard },

@@ -3,33 +3,63 @@
  * would not notice input that zlib ignores.
  */
 import type { Transform } from 'node:stream'
-import type { Zlib } from 'node:zlib'
+import { type Zlib, createGunzip, createZstdDecompress, zstdCompressSync } from 'node:zlib'
 
 type ZlibStream = Transform & Zlib
 
 /** Says that compressed data is damaged or incomplete. */
 export class CompressionDamage extends Error {}
 
+interface Format {
+  readonly createStream: () => ZlibStream
+  /** The bytes that may follow the compressed data, because they hide no row. */
+  readonly padding: readonly number[]
+  /** Throws if the input is incomplete, where zlib does not notice that. */
+  readonly checkEnd?: (decompressor: Decompressor) => Promise<void>
+}
+
+export function fromGzip(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  return decompressed(source, { createStream: createGunzip, padding: [0x00] })
+}
+
+export function fromZstandard(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const padding = [0x00, 0x0a, 0x0d]
+  return decompressed(source, {
+    createStream: createZstdDecompress,
+    padding,
+    checkEnd: checkFrameEnd,
+  })
+}
+
 /** Yields all that a chunk contains before it reads the next one. */
-export async function* decompressed(
+async function* decompressed(
   source: AsyncIterable<Uint8Array>,
-  stream: ZlibStream,
+  { createStream, padding, checkEnd }: Format,
 ): AsyncGenerator<Uint8Array> {
+  const stream = createStream()
   const decompressor = new Decompressor(stream)
   let inputBytes = 0
   try {
     for await (const chunk of source) {
       if (stream.bytesWritten === inputBytes) yield* decompressor.write(chunk)
-      // For gzip, zlib takes a zero after a member for padding, and ignores all that follows.
+      // zlib may stop at a byte that begins no further member or frame, and then ignores all that follows.
       const ignored = chunk.subarray(Math.max(stream.bytesWritten - inputBytes, 0))
-      if (ignored.some((byte) => byte !== 0))
+      if (ignored.some((byte) => !padding.includes(byte)))
         throw new CompressionDamage('other data follows the compressed data')
       inputBytes += chunk.length
     }
+    if (stream.bytesWritten === inputBytes) await checkEnd?.(decompressor)
     yield* decompressor.end()
   } finally {
     stream.destroy()
   }
+}
+
+/** zlib accepts an input that ends within the magic number of a frame. One more frame is only readable after a whole one. */
+async function checkFrameEnd(decompressor: Decompressor): Promise<void> {
+  const probe = Buffer.from('end')
+  const output = await Array.fromAsync(decompressor.write(zstdCompressSync(probe))).catch(() => [])
+  if (!probe.equals(Buffer.concat(output))) throw new CompressionDamage('unexpected end of file')
 }
 
 class Decompressor {

@@ -5,11 +5,8 @@ import { diskSpace } from './disk-space.js'
 
 vi.mock('node:fs/promises', { spy: true })
 
-test.each([
-  ['`frsize`', { bsize: 1024 * 1024, frsize: 4096 }],
-  ['`bsize` if the runtime reports nothing else', { bsize: 4096 }],
-])('the unit of blocks is %s', async (_, sizes) => {
-  const figures = { blocks: 16 * 1024 ** 2, bavail: 4 * 1024 ** 2, ...sizes }
+test('the unit of blocks is `frsize`', async () => {
+  const figures = { blocks: 16 * 1024 ** 2, bavail: 4 * 1024 ** 2, bsize: 1024 ** 2, frsize: 4096 }
   vi.mocked(statfs).mockResolvedValueOnce(figures as StatsFs)
   expect(await diskSpace('.')).toEqual({ freeBytes: 16 * 1024 ** 3, totalBytes: 64 * 1024 ** 3 })
 })

@@ -6,10 +6,9 @@ export type DiskSpace = (directory: string) => Promise<{ freeBytes: number; tota
 
 /**
  * Systems count blocks in units of `frsize`. `bsize`, the preferred size for reads, is up to 256 times as large in
- * some containers, but Node.js 26.0 reports nothing else.
+ * some containers.
  */
 export const diskSpace: DiskSpace = async (directory) => {
-  const { bavail, blocks, bsize, frsize } = await statfs(directory)
-  const unitBytes = frsize || bsize
-  return { freeBytes: bavail * unitBytes, totalBytes: blocks * unitBytes }
+  const { bavail, blocks, frsize } = await statfs(directory)
+  return { freeBytes: bavail * frsize, totalBytes: blocks * frsize }
 }

@@ -3,7 +3,7 @@
 const polynomial = 0x82f63b78
 const maskDelta = 0xa282ead8
 
-/** Four tables of 256 entries, so that a step takes four bytes. Node.js has no CRC-32C. */
+/** Four tables of 256 entries, so that a step takes four bytes. Bun lacks `zlib.crc32c`. */
 const effects = Int32Array.from({ length: 1024 }, (_, at) => {
   let effect = at & 255
   for (let bits = 8 * (1 + (at >> 8)); bits > 0; bits--) effect = shifted(effect)

@@ -200,10 +200,10 @@ export async function replaceFile(from: string, to: string): Promise<void> {
   }
 }
 
-/** Some file systems do not tell their size. Blocks count in units of `frsize`, which Node.js 26.0 does not report. */
+/** Some file systems do not tell their size. Blocks count in units of `frsize`. */
 export function freeBytesIn(directory: string): Promise<number> {
   return statfs(directory).then(
-    ({ bavail, blocks, bsize, frsize }) => (blocks === 0 ? Infinity : bavail * (frsize || bsize)),
+    ({ bavail, blocks, frsize }) => (blocks === 0 ? Infinity : bavail * frsize),
     () => Infinity,
   )
 }
