@@ -7,172 +7,172 @@ importers:
     configDependencies: {}
     packageManagerDependencies:
       pnpm:
-        specifier: 12.31.0
-        version: 12.31.0
+        specifier: 12.32.0
+        version: 12.32.0
 
 packages:
 
-  '@pnpm/exe.android-arm64@12.31.0':
-    resolution: {integrity: sha512-myc3sYU2sGtWKwjdAGNvrC0WnKivnc7DQATat9uV09EhvHV42u5hzbD6E261g51cTYsLBLlWPi0c6Tk9iRmjfw==}
+  '@pnpm/exe.android-arm64@12.32.0':
+    resolution: {integrity: sha512-D6hEqZRLZMqp+HoU8eDz/7RMf4z6eXpuj7Im36wu0khzyWk7StjxEyTWDONZTDjFmj7lMcHlsPEhsAmE9gYxwQ==}
     cpu: [arm64]
     os: [android]
 
-  '@pnpm/exe.android-x64@12.31.0':
-    resolution: {integrity: sha512-wa9e51sHh04Ug2HlLRJLVIPHeVoq0NyLQuti7/9PZGTrVlxZSfMh/z1+x1QXUWuxV44bgPnyvmYL3PL7T+QYpw==}
+  '@pnpm/exe.android-x64@12.32.0':
+    resolution: {integrity: sha512-YM6eaujfTnr0mGrBr8CtH2A9tDmzCmn2WH7nBZARdD2UJRvzuh45MvgmCfcwJYTJpXQx7HmIFNLOYLC0hKLUww==}
     cpu: [x64]
     os: [android]
 
-  '@pnpm/exe.darwin-arm64@12.31.0':
-    resolution: {integrity: sha512-3lh5EZ3/x7mqcmhMcPeQNesUEP7cshw/xi2hiC7Agsv0MtFXaDuEYXSBafADmVjh04zKNQSbDoM3sLvnujHSiw==}
+  '@pnpm/exe.darwin-arm64@12.32.0':
+    resolution: {integrity: sha512-TTWDhyK0ZBGpTPcRh4cvJSAmm2aW8/+F2ACcPdr7bmdg375BRqKn/hjNQqnHVHjZ4r6luIQ9X1h6lOYsh+vicA==}
     cpu: [arm64]
     os: [darwin]
 
-  '@pnpm/exe.darwin-x64@12.31.0':
-    resolution: {integrity: sha512-n42JtIdYRR2a+hjSscRH18q0igZPhr5mX8DOyRpRBX48pRwgRftlarqQwZZQ4etadE17+NHJX3rlS77940fWCQ==}
+  '@pnpm/exe.darwin-x64@12.32.0':
+    resolution: {integrity: sha512-2P/myy9mGGMzfnYQI5CS30jJV31zFEFwd7Pr9qysX79UqNLRQ4hi49DVPSnULc71mxGao5M2eF/pzNj0zs0Ysg==}
     cpu: [x64]
     os: [darwin]
 
-  '@pnpm/exe.freebsd-x64@12.31.0':
-    resolution: {integrity: sha512-7j5KJQBz5rlB4lmHP4IKdd598kUDSzyETEW7pUHMcqHTO5Ofwt461b4S8D0H4p2BNqL9k8PyYGJffl7elb+hZQ==}
+  '@pnpm/exe.freebsd-x64@12.32.0':
+    resolution: {integrity: sha512-EFtoEZgmJq9B7fyVyT5KtFmSsCtHUbc+vI/sOM+Vb/2Jg9/GIq315qTPhB8mGamSpSDrHEhBhphnEFcF6pHSkA==}
     cpu: [x64]
     os: [freebsd]
 
-  '@pnpm/exe.linux-arm64-musl@12.31.0':
-    resolution: {integrity: sha512-LNjpKM5x3Nu2LqIHfn1QBD6CssAPcpUeOlnwPW8+hTEl9SXm+X0GIm749YiI4e8ZEKCvUgnkJCtNjA3CRCMAlg==}
+  '@pnpm/exe.linux-arm64-musl@12.32.0':
+    resolution: {integrity: sha512-Z5tn3FXb2Q1/FjPBLgaaSVWBkvr26ylNja4rhhzCKrJqwUUqcuNTl/8nj9qXWDNGyd2PfMjglWVToxuw2TDb0Q==}
     cpu: [arm64]
     os: [linux]
     libc: [musl]
 
-  '@pnpm/exe.linux-arm64@12.31.0':
-    resolution: {integrity: sha512-zsHXvsTqMDcydOY6DGD4JeNqWJD74IGPk+UodofXCAqBQza1BKnatmJJgoryqP6Mspnc4+cIdGXSlykB4mwbHg==}
+  '@pnpm/exe.linux-arm64@12.32.0':
+    resolution: {integrity: sha512-IpJWj8XFGRYnH509APQ/Gx8f1LakJ9O62PpV2qUwNIPy+8+oNE7Ox+7Xn1flNdX9XcTS0ru7FbgI0P3NTMAEvA==}
     cpu: [arm64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-loong64@12.31.0':
-    resolution: {integrity: sha512-3t6Kf8E0i2BGAfuZrlDhW+ss66MhtCMvS0wN8F50FD/Mj6v/TjoVVnC0NW2XOYvjDDPIGnAcE18nYeHQQqo80w==}
+  '@pnpm/exe.linux-loong64@12.32.0':
+    resolution: {integrity: sha512-b4mhD4NA9UmC3qHnzd6MJ3PdV7eXbr6DdLP4p+636qHbrvvmdbxy+MPom4rjt6k+6BK4AuK7d2SpN5GyFsgnoA==}
     cpu: [loong64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-ppc64@12.31.0':
-    resolution: {integrity: sha512-vThFJ1mSUaT0XpBKDk4/TPLU2pKI0KBH1psQx755ulvv5kQKBrzHbibSEV9+2FBIsAse/ZUELb5/Hf7sfvdNLQ==}
+  '@pnpm/exe.linux-ppc64@12.32.0':
+    resolution: {integrity: sha512-6B33m+MEbjYBC7D+T2hc00A36AIqAPnyOKfy2j8Fs0BbA8RgImMndTbbmsV8Ftgy5uBBNrQe9xT/OWX/p/CUlg==}
     cpu: [ppc64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-riscv64@12.31.0':
-    resolution: {integrity: sha512-hbwxUdpoAvwvS4hGAXgKeaTZobHvE5UpuaMkuEN58x7hwAN/WgG0vm5kATtvfm0YCP+0lS0xn0u9QHrsyCFYzQ==}
+  '@pnpm/exe.linux-riscv64@12.32.0':
+    resolution: {integrity: sha512-+Ojs86rbVhkC2pnQsw1VmSfjvaW+cPdpbDEXammFCFm+uHRJKaSlHTNQAolAyXIEPbD0xeDLjtR5BI7nSD7FCw==}
     cpu: [riscv64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-s390x@12.31.0':
-    resolution: {integrity: sha512-El49fqB5a4pHQXIf4eX+OzWb7+3ehVbiWBAkLp2eZVr3NDPbacR+2L8sC01nk+iljtypSTzOQcIxapMZuzV2Aw==}
+  '@pnpm/exe.linux-s390x@12.32.0':
+    resolution: {integrity: sha512-6PEUCoeJyANQ2zeDNVheytaABqlJiQeNEtKshRu9/YQy9NnSM3OQdgUik+fsWfmI1XZbcBSAhTZX9hPFGNVlTQ==}
     cpu: [s390x]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-x64-musl@12.31.0':
-    resolution: {integrity: sha512-50WiKd0HLE2qx21OzK+l1WBGOxJJlyE7d/Cg++UH6WLxIxptK7RNbHbF7pgz0qXtOtZP5pUKLf/W1CpK3iRlMg==}
+  '@pnpm/exe.linux-x64-musl@12.32.0':
+    resolution: {integrity: sha512-3EqqWYrkAdUZdahKaZ9Crs2saZw/3mvCJqlj2Giv1128FBt23mMTZGJxIIDl84zlTbSrbMZVUeum0lXMM7AA2Q==}
     cpu: [x64]
     os: [linux]
     libc: [musl]
 
-  '@pnpm/exe.linux-x64@12.31.0':
-    resolution: {integrity: sha512-FbXjzFxWxRxmNgeD6M6/YIHQuA+z3/hyvlPqCvrfe8aN0vekv+QUp7FrutIwqd2iqhOSuZWQHCTulRdCV/Qz6g==}
+  '@pnpm/exe.linux-x64@12.32.0':
+    resolution: {integrity: sha512-vizTZQbkZUrV1dpgCJf3driaohfK2bNaIq6NR1Vu7iv3rnXbWzev44dprTCowFMUW9nICB7q8sbYtoxToFwvjA==}
     cpu: [x64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.netbsd-x64@12.31.0':
-    resolution: {integrity: sha512-9ZUyCb9MhLbHXiug3cxupBccda4n8OBFzOEfEe50tC2DUmS6lrfpeznHsi0k5DrNMpW9zuQs46/dGoRnUdl1oQ==}
+  '@pnpm/exe.netbsd-x64@12.32.0':
+    resolution: {integrity: sha512-a3YqxyGFXE5UiYFgqVB2D11kY3gpwmicEieVij7MYhRTgyohJOUPgNHJzHaUnjH4SYnjnoOZyW+xqkUEBoFj9g==}
     cpu: [x64]
     os: [netbsd]
 
-  '@pnpm/exe.win32-arm64@12.31.0':
-    resolution: {integrity: sha512-wb17+z33doGg4urel6mlxqF+DeA7nuD05fgtRrXt+zDZeXDkyReEh5t16S4SiKt9bPcixhRO2CcxXkSlvpSkHA==}
+  '@pnpm/exe.win32-arm64@12.32.0':
+    resolution: {integrity: sha512-f7J4yFLxsPc5L/GNDkR4waaeimr9qDqLWTXP2+sxMk2jKUXjIaJGLcBj8FeheV2Xu/qCd/8x275vt3yU32XWTg==}
     cpu: [arm64]
     os: [win32]
 
-  '@pnpm/exe.win32-x64@12.31.0':
-    resolution: {integrity: sha512-Nhj88NukbtfxL4tkH7S050ALVyNWASRIUnWaWccd4QRcDEansWbirYajrm/FeZt+VLz4gmi9lUGNi78wl0vT6Q==}
+  '@pnpm/exe.win32-x64@12.32.0':
+    resolution: {integrity: sha512-9lM4uQ5AJ60XOkPXIl5NZSG5EDpbZ8BokrMoivSNo8hla57265sJmBIR9L8Wc18WOi5RV6Rwg/ExnF+zFErrQw==}
     cpu: [x64]
     os: [win32]
 
-  pnpm@12.31.0:
-    resolution: {integrity: sha512-kM3+6MZe+YIIFSUmk7DKFNFrsVKD+1cp2Cs33DPEb2mg3CU5wMyop/c3paHiCjUdYwYRzggJUE+CTap+NvS50A==}
+  pnpm@12.32.0:
+    resolution: {integrity: sha512-YaWcplsKcwGl1zElD3L54tXY9Hs4TOO74A3NsBIvNq4eYizVrglIxs5+N5Hg/RXBiWF4h6+LraJ2kcWYQhjLcA==}
     engines: {node: '>=18'}
     hasBin: true
 
 snapshots:
 
-  '@pnpm/exe.android-arm64@12.31.0':
+  '@pnpm/exe.android-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.android-x64@12.31.0':
+  '@pnpm/exe.android-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.darwin-arm64@12.31.0':
+  '@pnpm/exe.darwin-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.darwin-x64@12.31.0':
+  '@pnpm/exe.darwin-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.freebsd-x64@12.31.0':
+  '@pnpm/exe.freebsd-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-arm64-musl@12.31.0':
+  '@pnpm/exe.linux-arm64-musl@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-arm64@12.31.0':
+  '@pnpm/exe.linux-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-loong64@12.31.0':
+  '@pnpm/exe.linux-loong64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-ppc64@12.31.0':
+  '@pnpm/exe.linux-ppc64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-riscv64@12.31.0':
+  '@pnpm/exe.linux-riscv64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-s390x@12.31.0':
+  '@pnpm/exe.linux-s390x@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-x64-musl@12.31.0':
+  '@pnpm/exe.linux-x64-musl@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-x64@12.31.0':
+  '@pnpm/exe.linux-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.netbsd-x64@12.31.0':
+  '@pnpm/exe.netbsd-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.win32-arm64@12.31.0':
+  '@pnpm/exe.win32-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.win32-x64@12.31.0':
+  '@pnpm/exe.win32-x64@12.32.0':
     optional: true
 
-  pnpm@12.31.0:
+  pnpm@12.32.0:
     optionalDependencies:
-      '@pnpm/exe.android-arm64': 12.31.0
-      '@pnpm/exe.android-x64': 12.31.0
-      '@pnpm/exe.darwin-arm64': 12.31.0
-      '@pnpm/exe.darwin-x64': 12.31.0
-      '@pnpm/exe.freebsd-x64': 12.31.0
-      '@pnpm/exe.linux-arm64': 12.31.0
-      '@pnpm/exe.linux-arm64-musl': 12.31.0
-      '@pnpm/exe.linux-loong64': 12.31.0
-      '@pnpm/exe.linux-ppc64': 12.31.0
-      '@pnpm/exe.linux-riscv64': 12.31.0
-      '@pnpm/exe.linux-s390x': 12.31.0
-      '@pnpm/exe.linux-x64': 12.31.0
-      '@pnpm/exe.linux-x64-musl': 12.31.0
-      '@pnpm/exe.netbsd-x64': 12.31.0
-      '@pnpm/exe.win32-arm64': 12.31.0
-      '@pnpm/exe.win32-x64': 12.31.0
+      '@pnpm/exe.android-arm64': 12.32.0
+      '@pnpm/exe.android-x64': 12.32.0
+      '@pnpm/exe.darwin-arm64': 12.32.0
+      '@pnpm/exe.darwin-x64': 12.32.0
+      '@pnpm/exe.freebsd-x64': 12.32.0
+      '@pnpm/exe.linux-arm64': 12.32.0
+      '@pnpm/exe.linux-arm64-musl': 12.32.0
+      '@pnpm/exe.linux-loong64': 12.32.0
+      '@pnpm/exe.linux-ppc64': 12.32.0
+      '@pnpm/exe.linux-riscv64': 12.32.0
+      '@pnpm/exe.linux-s390x': 12.32.0
+      '@pnpm/exe.linux-x64': 12.32.0
+      '@pnpm/exe.linux-x64-musl': 12.32.0
+      '@pnpm/exe.netbsd-x64': 12.32.0
+      '@pnpm/exe.win32-arm64': 12.32.0
+      '@pnpm/exe.win32-x64': 12.32.0
 
 ---
 lockfileVersion: '9.0'
@@ -190,7 +190,7 @@ importers:
     dependencies:
       '@event-driven-io/emmett':
         specifier: '*'
-        version: 0.42.0(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)
+        version: 0.42.5(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)
       '@opentelemetry/api':
         specifier: '*'
         version: 1.10.0
@@ -392,8 +392,8 @@ importers:
   examples/ledger:
     dependencies:
       fastify:
-        specifier: 5.12.10
-        version: 5.12.10
+        specifier: 5.12.13
+        version: 5.12.13
       goethe:
         specifier: workspace:*
         version: link:../..
@@ -401,8 +401,8 @@ importers:
         specifier: 8.23.1
         version: 8.23.1
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
     devDependencies:
       '@types/pg':
         specifier: 8.23.1
@@ -461,8 +461,8 @@ importers:
         specifier: 9.4.3
         version: 9.4.3
       '@hono/node-server':
-        specifier: 2.2.0
-        version: 2.2.0(hono@5.0.9)
+        specifier: 2.2.1
+        version: 2.2.1(hono@5.0.10)
       '@nestjs/common':
         specifier: 12.9.0
         version: 12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)
@@ -484,9 +484,6 @@ importers:
       '@types/express-session':
         specifier: 1.19.0
         version: 1.19.0
-      '@types/koa':
-        specifier: 3.0.6
-        version: 3.0.6
       '@types/pg':
         specifier: 8.23.1
         version: 8.23.1
@@ -500,14 +497,14 @@ importers:
         specifier: 1.19.0
         version: 1.19.0
       fastify:
-        specifier: 5.12.10
-        version: 5.12.10
+        specifier: 5.12.13
+        version: 5.12.13
       hono:
-        specifier: 5.0.9
-        version: 5.0.9
+        specifier: 5.0.10
+        version: 5.0.10
       koa:
-        specifier: 3.3.1
-        version: 3.3.1
+        specifier: 4.0.0
+        version: 4.0.0(@types/node@26.6.13)
       libsql:
         specifier: 0.5.29
         version: 0.5.29
@@ -524,8 +521,8 @@ importers:
         specifier: 7.8.2
         version: 7.8.2
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   examples/shop:
     dependencies:
@@ -533,8 +530,8 @@ importers:
         specifier: 3.0.0
         version: 3.0.0
       fastify:
-        specifier: 5.12.10
-        version: 5.12.10
+        specifier: 5.12.13
+        version: 5.12.13
       goethe:
         specifier: workspace:*
         version: link:../..
@@ -542,8 +539,8 @@ importers:
         specifier: 8.23.1
         version: 8.23.1
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
     devDependencies:
       '@types/pg':
         specifier: 8.23.1
@@ -555,8 +552,8 @@ importers:
   examples/snippets:
     dependencies:
       '@event-driven-io/emmett':
-        specifier: 0.42.0
-        version: 0.42.0(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)
+        specifier: 0.42.5
+        version: 0.42.5(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)
       '@goethe/client':
         specifier: workspace:*
         version: link:../../packages/client
@@ -606,8 +603,8 @@ importers:
         specifier: 10.0.0
         version: 10.0.0
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
     devDependencies:
       '@electric-sql/pglite':
         specifier: 0.6.4
@@ -641,14 +638,14 @@ importers:
   examples/videos:
     dependencies:
       fastify:
-        specifier: 5.12.10
-        version: 5.12.10
+        specifier: 5.12.13
+        version: 5.12.13
       goethe:
         specifier: workspace:*
         version: link:../..
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
     devDependencies:
       memory-level:
         specifier: 3.1.0
@@ -689,17 +686,17 @@ importers:
         version: 1.13.2
     devDependencies:
       '@aws-sdk/core':
-        specifier: 3.982.6
-        version: 3.982.6
+        specifier: 3.982.8
+        version: 3.982.8
       '@aws-sdk/credential-provider-http':
-        specifier: 3.973.6
-        version: 3.973.6
+        specifier: 3.973.8
+        version: 3.973.8
       '@aws-sdk/credential-provider-ini':
-        specifier: 3.974.7
-        version: 3.974.7
+        specifier: 3.974.9
+        version: 3.974.9
       '@aws-sdk/credential-provider-web-identity':
-        specifier: 3.973.6
-        version: 3.973.6
+        specifier: 3.973.8
+        version: 3.973.8
       '@smithy/core':
         specifier: 3.45.0
         version: 3.45.0
@@ -790,8 +787,8 @@ importers:
         specifier: workspace:*
         version: link:../server
       '@types/events':
-        specifier: 3.0.3
-        version: 3.0.3
+        specifier: 3.0.4
+        version: 3.0.4
       '@types/node':
         specifier: 26.6.13
         version: 26.6.13
@@ -863,8 +860,8 @@ importers:
         specifier: 26.6.13
         version: 26.6.13
       preact:
-        specifier: 11.3.0
-        version: 11.3.0
+        specifier: 11.3.1
+        version: 11.3.1
       uplot:
         specifier: 1.6.32
         version: 1.6.32
@@ -891,8 +888,8 @@ importers:
         specifier: 2.17.0
         version: 2.17.0
       '@types/events':
-        specifier: 3.0.3
-        version: 3.0.3
+        specifier: 3.0.4
+        version: 3.0.4
       classic-level:
         specifier: 3.0.0
         version: 3.0.0
@@ -939,8 +936,8 @@ importers:
         version: link:../core
     devDependencies:
       '@event-driven-io/emmett':
-        specifier: 0.42.0
-        version: 0.42.0(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)
+        specifier: 0.42.5
+        version: 0.42.5(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)
       '@goethe/client':
         specifier: workspace:*
         version: link:../client
@@ -1006,8 +1003,8 @@ importers:
         specifier: 1.6.0
         version: 1.6.0(typescript@6.0.3)
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   packages/input:
     dependencies:
@@ -1142,8 +1139,8 @@ importers:
         specifier: ^1.10.0
         version: 1.10.0
       fastify:
-        specifier: ^5.12.10
-        version: 5.12.10
+        specifier: ^5.12.13
+        version: 5.12.13
       jose:
         specifier: ^6.3.3
         version: 6.3.3
@@ -1160,8 +1157,8 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@durable-streams/client':
         specifier: 0.2.7
@@ -1266,8 +1263,8 @@ importers:
         specifier: 3.1.0
         version: 3.1.0
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   scripts:
     devDependencies:
@@ -1399,8 +1396,8 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
 
   tests/nemesis:
     dependencies:
@@ -1420,8 +1417,8 @@ importers:
         specifier: 3.1.0
         version: 3.1.0
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   tests/server:
     dependencies:
@@ -1437,56 +1434,56 @@ importers:
 
 packages:
 
-  '@aws-sdk/core@3.982.6':
-    resolution: {integrity: sha512-GI6ygkD4EmBV9tYnzYBP7pa2wFqH1DoxMCIsiLEPhxAxpNN+nMx72Do5cxtPEoMC4V2Rze9C7eDMsUc3aI8sPA==}
+  '@aws-sdk/core@3.982.8':
+    resolution: {integrity: sha512-r9TredB/ayKH1NMW50BhENT1xq+YBi3AzqUVlC6cft44UBF/QQJZkN+LiZOlPmDquOXjNNauvc/5g1xOYChomA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-env@3.972.96':
-    resolution: {integrity: sha512-k0nk0Wzy1sNlzWHsTxHo8cppi6jisNKe3YzsrVkVfmKNUihZ3Bqd8//6jWQIB4l77r7J1nxvgdXEXlOQK6qDog==}
+  '@aws-sdk/credential-provider-env@3.972.98':
+    resolution: {integrity: sha512-844bcoe3HsJtsebusgb4qrI4q9PqKWHJ9+r60dp3bpU+qz2ZxFD4dCsHoyrswjLiAtwQsuZ6Nh/AATWEd9aROA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-http@3.973.6':
-    resolution: {integrity: sha512-o1Wgt8rLxKW8yJ2pzp9H0NUX62xQhNnb5Yr/s/ZHRSukQ8IPVTnxH1tjPMVdOEpjgkr6TvCmBHvm7rT89HpSAA==}
+  '@aws-sdk/credential-provider-http@3.973.8':
+    resolution: {integrity: sha512-YDuStTt2Iw84n4Jua6VNaZ/PZb95GDysooOFt3eSXvsDKLe4RST3Js7Y9tMDu5gimDh36/8zrBq56s0bnc9DHQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-ini@3.974.7':
-    resolution: {integrity: sha512-lN5IyJ1EIsbPLievIS6vmfX9M8/hR1GPTYP7BLcehD1Qu72bUV1qk/0iRoJvX8JhsvgzYhfx9p9PubO7O0F+sg==}
+  '@aws-sdk/credential-provider-ini@3.974.9':
+    resolution: {integrity: sha512-vIkDlKgRAR7isxxZlvYszjxxluK8Z6WxllU3ZRZJd8Ed/SlPqw/7sFH/GIBIOQ43RT6ZSZoWB/gxyhQeWsWFlw==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-login@3.973.6':
-    resolution: {integrity: sha512-L4AXQP05IgkCGI4RU1PUNgGDMVOgJaogKiZf3EkTIj/7nTUUKPOh62IYLjY8eGfotUWtCV/hZx/dq/QjBflObA==}
+  '@aws-sdk/credential-provider-login@3.973.8':
+    resolution: {integrity: sha512-Pc341KueHpTNysqCKb2FWmj9J4PeZ/CyalyS8xQroXab1mMj1L/BKRGswj5dTW3BGsvtfrqrcwICo3Jm32LSzg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-process@3.972.96':
-    resolution: {integrity: sha512-vggF57SpSW/zUXuEr1OniRZ3JpaWoTsV1KdibuQpqKJTiTR2WtiA7oHoZv/O0eeUvItNPfkWo/IZIdOXaTBUZQ==}
+  '@aws-sdk/credential-provider-process@3.972.98':
+    resolution: {integrity: sha512-nvXhTDsQ7N5iKEyt4ASPlEmPNO1NN/Sc+O3x7MsL4sODgSjAdYBBP6Di8l4uCIdroq4NOAnuqYx1Ars48euLOw==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-sso@3.974.6':
-    resolution: {integrity: sha512-GajroLmQuJJn94bC4a/FB3NUFiF6xwf7MtOKSKXJS2BrFNq6bPgjl2bpN+oJ9Mkv1TLkiMKiiEWerHzOs8bA7g==}
+  '@aws-sdk/credential-provider-sso@3.974.8':
+    resolution: {integrity: sha512-EHSa8FcsCdNuLg9eDMZz+4BR3YzyQyw1eJX5uoTvS+gtzn7hkgbUASnZX9NNft0xhE2MuCvwn/80uZRBE7v+nw==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-web-identity@3.973.6':
-    resolution: {integrity: sha512-Qr7enk6QNBns++4BlkcOrvpoVAAMTwHU1Uly3+Oqwv6JAM9cZUOx9nISHjree0GW+1iTugKseQ21x1D2/MHiUw==}
+  '@aws-sdk/credential-provider-web-identity@3.973.8':
+    resolution: {integrity: sha512-CpSVK4B9Zg8OSf25cjRB63IXNQFgcyTPXqXC77UhiZGPIcPdO0uNGy5eyXJuKzaO7MqfDn1xkL0Ta3dCaGvR2w==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/nested-clients@3.998.14':
-    resolution: {integrity: sha512-sTZh38925q8Xzv0wvq6/JGyWMb3yrPFOirQgNcSePVPEnBz8FSrZ1zHoYR7Jp8k96qGidLmwleW7m503YKZhgA==}
+  '@aws-sdk/nested-clients@3.998.16':
+    resolution: {integrity: sha512-SibWL+yA3WOJJykng13fkJayhaWDixJJvjb4hcUxGrPBYhUztUnqWpDC5Cy5KAO3h6hqcgnWlaJ6P5w4fdbRsg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/signature-v4-multi-region@3.996.57':
-    resolution: {integrity: sha512-JJyu8YQP6IJjsVpSrcIA42/xqeGMPVxeG+nYH/xtj8lnB4ept8BQN41C95thYQ6kwNT/4SJ1GQWTAZq2Dl4G6A==}
+  '@aws-sdk/signature-v4-multi-region@3.996.59':
+    resolution: {integrity: sha512-rarZOLjcbnrt8TzL5mD9NTBsC7Ue612MVbARFD/Gm/LiUZTBRhQcznwRlI2tAa6v3C2SfzSYhj0tnSj5eS9CmQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/token-providers@3.1203.0':
-    resolution: {integrity: sha512-svE8/yWahKmt331OrQxXTmXZ8oqpkMyVZtadnIzgpn6ij+/TWWnM309HO7jsY9mo7061DQ9AhxeuwtXeTgrpzg==}
+  '@aws-sdk/token-providers@3.1205.0':
+    resolution: {integrity: sha512-LtDxNZSqrRKYzD5DxMdW+egJIiNMtKm86HPEWQeb2c/V3/edM/uggmkl+6+MzCbKAWx1fMW4wOpTCRr0ZdimjQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/types@3.975.4':
-    resolution: {integrity: sha512-W4Zw3naj539QBD9iF8rg641VWvtOvAuJENnQniLHpkEg6mqhGAuXca2CmNxpJeKT+tXzroVTkdApUSbfugNgIg==}
+  '@aws-sdk/types@3.975.5':
+    resolution: {integrity: sha512-JdQMHItDRYGD3ZXnc2JnXpva/BMmhfIcE77fAudE9tMd3uLzu7XsdTrIVmt7IqPfZbOH72AUP2OpjJgL6LL+1Q==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/xml-builder@3.972.48':
-    resolution: {integrity: sha512-j/oHitL4WDWy+xCM9t8/UDdG08Sw/yL1HfUWn/wHoI4Uu9TqSu6lAdFuPB89hfm3JL1zx1pdhvdcuOppiuilow==}
+  '@aws-sdk/xml-builder@3.972.49':
+    resolution: {integrity: sha512-St73tR4tKlRK3VgYWdVrgjb4caraqH84ae8P9kagkSpTZ+L2jun1JNfDmH0cisZRGrQlfDIVn19UwxXLG57ing==}
     engines: {node: '>=20.0.0'}
 
   '@aws/lambda-invoke-store@0.3.0':
@@ -1762,8 +1759,8 @@ packages:
     cpu: [x64]
     os: [win32]
 
-  '@event-driven-io/emmett@0.42.0':
-    resolution: {integrity: sha512-1yVHRyUCEuWWG19iaLgwHXa7Nt1thHpahTmsJBXMIaDYoOmql+XMDxUnUWn6+diXgSF2ss1ptnIyybtD9Ei/MQ==}
+  '@event-driven-io/emmett@0.42.5':
+    resolution: {integrity: sha512-junTr8P87BSd08pYtupI3ctp6G9wDaoDY8yx372V3MC7JvXB+mvW/J+IkCR9ipVsmi+2lp1CnK6gUdJymy0Vlg==}
     hasBin: true
     peerDependencies:
       '@types/async-retry': ^1.4.9
@@ -1835,8 +1832,8 @@ packages:
     peerDependencies:
       '@grpc/grpc-js': ^1.8.21
 
-  '@hono/node-server@2.2.0':
-    resolution: {integrity: sha512-eRiJ2DMgLE5RPSUmU/MApJpXf5TqK3RnGdqXldPExzX/90FdXN4o92r4TDSXowMSEJ6HSNJB6XfBiuiGsqdP4g==}
+  '@hono/node-server@2.2.1':
+    resolution: {integrity: sha512-+QkkvjjC2x+i3WZ6dVjnb39ahAq4ouV4wzd+SDvjqpI4myAyegObZr/WOIjKdNsJHFcYhBZ3vE29DrlsABDF8Q==}
     engines: {node: '>=22.12.0'}
     peerDependencies:
       hono: ^4 || ^5.0.0-0
@@ -2719,9 +2716,6 @@ packages:
   '@tokenizer/token@1.0.0':
     resolution: {integrity: sha512-Tjk9lFJpKHumVDx+AnOG4JZcdIiD2gbuJxDxaaS+5RJc3uM7vlxrH8UxTMehO1wg6JARkcohRqaECQ3vyw39gw==}
 
-  '@types/accepts@1.3.7':
-    resolution: {integrity: sha512-Pay9fq2lM2wXPWbteBsRAGiWH2hig4ZE2asK+mm7kUzlxRTfL961rj89I6zV/E3PcIkDqyuBEcMxFT7rccugeQ==}
-
   '@types/async-retry@1.4.9':
     resolution: {integrity: sha512-s1ciZQJzRh3708X/m3vPExr5KJlzlZJvXsKpbtE2luqNcbROr64qU+3KpJsYHqWMeaxI839OvXf9PrUSw1Xtyg==}
 
@@ -2746,17 +2740,14 @@ packages:
   '@types/connect@3.4.38':
     resolution: {integrity: sha512-K6uROf1LD88uDQqJCktA4yzL1YYAK6NgfsI0v/mTgyPKWsX1CnJ0XPSDhViejru1GcRkLWb8RlzFYJRqGUbaug==}
 
-  '@types/cookies@0.9.2':
-    resolution: {integrity: sha512-1AvkDdZM2dbyFybL4fxpuNCaWyv//0AwsuUk2DWeXyM1/5ZKm6W3z6mQi24RZ4l2ucY+bkSHzbDVpySqPGuV8A==}
-
   '@types/deep-eql@4.0.2':
     resolution: {integrity: sha512-c9h9dVVMigMPc4bwTvC5dxqtqJZwQPePsWjPlpSOnojbor6pGqdk541lfA7AqFQr5pB1BRdq0juY9db81BwyFw==}
 
   '@types/estree@1.0.11':
     resolution: {integrity: sha512-YBdNe5JcjYR0sPhJW1QIeRCmI11YhYvaRuGCs9+WCeTTb+Yhb2BE2XMe5/wAqF10FK5g3+q1PDhQABfT7aX0gg==}
 
-  '@types/events@3.0.3':
-    resolution: {integrity: sha512-trOc4AAUThEz9hapPtSd7wf5tiQKvTtu5b371UxXdTuqzIh0ArcRspRP0i0Viu+LXstIQ1z96t1nsPxT9ol01g==}
+  '@types/events@3.0.4':
+    resolution: {integrity: sha512-G+9bTLWF4shbGydKxWATmeG3V2X9KZiPgOhJ6hyVyb5MzW1iHDgUc+ptK3+PY5TAtuOl++aOiOkt+1UdW8aJqw==}
 
   '@types/express-serve-static-core@5.1.5':
     resolution: {integrity: sha512-vsgs5l0MlHl43fH/q0GQ4lBU0NigaeQG2ojxaxA4moG/bIUIR4MytMMUCZ+zopYF0DFJFLP1ZaIriUbym0674A==}
@@ -2770,20 +2761,8 @@ packages:
   '@types/hast@3.0.5':
     resolution: {integrity: sha512-rp/ezSWaD1m44dPKICGhiskI13nVr7qTloFwDa/IYkhhf5nzwP+zIQcIJh3WIFSBOy/H1PzB40jPjMDksN4F+g==}
 
-  '@types/http-assert@1.5.6':
-    resolution: {integrity: sha512-TTEwmtjgVbYAzZYWyeHPrrtWnfVkm8tQkP8P21uQifPgMRgjrow3XDEYqucuC8SKZJT7pUnhU/JymvjggxO9vw==}
-
   '@types/http-errors@2.0.5':
     resolution: {integrity: sha512-r8Tayk8HJnX0FztbZN7oVqGccWgw98T/0neJphO91KkmOzug1KkofZURD4UaD5uH8AqcFLfdPErnBod0u71/qg==}
-
-  '@types/keygrip@1.0.6':
-    resolution: {integrity: sha512-lZuNAY9xeJt7Bx4t4dx0rYCDqGPW8RXhQZK1td7d4H6E9zYbLoOtjBvfwdTKpsyxQI/2jv+armjX/RW+ZNpXOQ==}
-
-  '@types/koa-compose@3.2.9':
-    resolution: {integrity: sha512-BroAZ9FTvPiCy0Pi8tjD1OfJ7bgU1gQf0eR6e1Vm+JJATy9eKOG3hQMFtMciMawiSOVnLMdmUOC46s7HBhSTsA==}
-
-  '@types/koa@3.0.6':
-    resolution: {integrity: sha512-DE+pHreOjYRFbEFpbZ0uWADh2EW6j0iKJzCTvnuGMouq6LX4fUL5nXp5gUqkAAG0yZBLE/uNN06Gpip2dwjPrw==}
 
   '@types/node@26.6.13':
     resolution: {integrity: sha512-l6qJyZuwPMJlW/5niZzhnH9UW83NRSWXuEz3XsYuIzFVxIHuH0jiAS3MYjqazAndNeIQ8dcynx1RR413UOgn8A==}
@@ -2982,10 +2961,6 @@ packages:
   abstract-logging@2.0.1:
     resolution: {integrity: sha512-2BjRTZxTPvheOvGbBslFSYOUkr+SjPtOnrLP33f+VIWLzezQpZcqVg7ja3L4dBXmzzgwT+a029jRx5PCi3JuiA==}
 
-  accepts@1.3.9:
-    resolution: {integrity: sha512-rE953YTErUDjIGLSJLf0OXT8AsdAFY8mI6ghNtJxWLNz5LqNYWCIJ8QfIZlDQI+QtmVUOGB59UrxMVdZ1Kni9Q==}
-    engines: {node: '>= 0.6'}
-
   accepts@2.0.0:
     resolution: {integrity: sha512-5cvg6CtKwfgdmVqY1WIiXKc3Q1bkRqGLi+2W/6ao+6Y7gu/RCwRuAhGEzh5B4KlszSuTLgZYuqFqo5bImjNKng==}
     engines: {node: '>= 0.6'}
@@ -3147,8 +3122,8 @@ packages:
     resolution: {integrity: sha512-Ifk1KcLrxaGt1occQagQNFNNOqRt1LFuehEnHHzB8Z6cRgIxRU1TBaiIsUiCdA+gy5PL7Y1IX31DNKkRmxtXjQ==}
     engines: {node: '>=18'}
 
-  bowser@2.15.1:
-    resolution: {integrity: sha512-ma47ABeUiTsmG4McKDtGCgQSiTCatM97Mlbn13K42N1kPSFE14oN3WFMjtyL4KubhGvQTqYheKl4Qx2bJtMXLQ==}
+  bowser@2.15.2:
+    resolution: {integrity: sha512-vKdL0YksbCeRwNVa0oOUXXzy56EaNbmcbkzULYkKWsexbj+abT9Txf2qtOr3iN7M31xpuL1SXX+nN+54cKDqKg==}
 
   brace-expansion@1.1.22:
     resolution: {integrity: sha512-CKLDTuSsN0+r1ThM0WkzzBI7dnPI6xEGfa/JnVYIK9JNBA1N1NyPwXVHor//NKD/y3sDxp764sZdLhFK7pH8XQ==}
@@ -3185,8 +3160,8 @@ packages:
     resolution: {integrity: sha512-Sp1ablJ0ivDkSzjcaJdxEunN5/XvksFJ2sMBFfq6x0ryhQV/2b/KwFe21cMpmHtPOSij8K99/wSfoEuTObmuMQ==}
     engines: {node: '>= 0.4'}
 
-  call-bind@1.0.9:
-    resolution: {integrity: sha512-a/hy+pNsFUTR+Iz8TCJvXudKVLAnz/DyeSUo10I5yvFDQJBFU2s9uqQpoSrJlroHUKoKqzg+epxyP9lqFdzfBQ==}
+  call-bind@1.0.10:
+    resolution: {integrity: sha512-0CHlaXJIvt8n3HEwnjPYkQlrqvGqhfYWYFik6UO6GaD1CZrgeP6/QbNhPcc7q2DozXbUFXZVMZ3JAPZog+UtkA==}
     engines: {node: '>= 0.4'}
 
   call-bound@1.0.4:
@@ -3272,8 +3247,8 @@ packages:
     resolution: {integrity: sha512-5IKcdX0nnYavi6G7TtOhwkYzyjfJlatbjMjuLSfE2kYT5pMDOilZ4OvMhi637CcDICTmz3wARPoyhqyX1Y+XvA==}
     engines: {node: ^14.18.0 || >=16.10.0}
 
-  content-disposition@1.0.1:
-    resolution: {integrity: sha512-oIXISMynqSqm241k6kcQ5UwttDILMK4BiurCfGEREw6+X9jkkpEe5T9FZaApyLGGOnFuyMWZpdolTXMtvEJ08Q==}
+  content-disposition@1.1.0:
+    resolution: {integrity: sha512-5jRCH9Z/+DRP7rkvY83B+yGIGX96OYdJmzngqnw2SBSxqCFPd0w2km3s5iawpGX8krnwSGmF0FW5Nhr0Hfai3g==}
     engines: {node: '>=18'}
 
   content-disposition@2.0.1:
@@ -3366,15 +3341,12 @@ packages:
       supports-color:
         optional: true
 
-  deep-equal@1.0.1:
-    resolution: {integrity: sha512-bHtC0iYvWhyaTzvV3CZgPeZQqCOBGyGsVV7v4eevpdkLHfiSrXUdBG+qAuSz4RI70sszvjQ1QSZ98An1yNwpSw==}
-
   deep-equal@2.2.3:
     resolution: {integrity: sha512-ZIwpnevOurS8bpT4192sqAowWM76JDKSHYzMLty3BZGSswgq6pBaH3DhCSW5xVAZICZyKdOBPjwww5wfgT/6PA==}
     engines: {node: '>= 0.4'}
 
-  define-data-property@1.1.5:
-    resolution: {integrity: sha512-Fjqb9QjPWg8gIuH1k+voXrTFPFBOE0tSfpMhLzfCvv+an+x2TCkfoDvenlr+hyuG6DWqbxVFxeg/mhICfxcL1A==}
+  define-data-property@1.1.6:
+    resolution: {integrity: sha512-WzWcRP83ANP2ZXqCgtGJWBvUGGTTcIUHbesgyBlswUNJ11tUIpfbaRIRF1oIG7ILbHQ2vdJ/J1VBhPAyl+1ocQ==}
     engines: {node: '>= 0.4'}
 
   define-properties@1.2.1:
@@ -3383,13 +3355,6 @@ packages:
 
   defined@1.0.1:
     resolution: {integrity: sha512-hsBd2qSVCRE+5PmNdHt1uzyrFu5d3RwmFDKzyNZMFq/EwDNJF7Ee5+D5oEKF0hU6LhtoUF1macFvOe4AskQC1Q==}
-
-  delegates@1.0.0:
-    resolution: {integrity: sha512-bd2L678uiWATM6m5Z1VzNCErI3jiGzt6HGY8OVICs40JQq/HALfbyNJmp0UDakEY4pMMaN0Ly5om/B1VI/+xfQ==}
-
-  depd@1.1.2:
-    resolution: {integrity: sha512-7emPTl6Dpo6JRXOXjLRxck+FlLRX5847cLKEn00PLAgc3g2hTZZgr+e4c2v6QpSmLeFP3n5yUo7ft6avBK/5jQ==}
-    engines: {node: '>= 0.6'}
 
   depd@2.0.0:
     resolution: {integrity: sha512-g7nH6P6dyDioJogAAGprGpCtVImJhpPk/roCzdb3fIh61/s/nPsfR6onyMwkCAR/OlC3yBC0lESvUoQEAssIrw==}
@@ -3565,8 +3530,8 @@ packages:
     resolution: {integrity: sha512-d9T8ucsEhh8Bi1woXCf+TIKDIROLG5WCkxg8geBCbvk22kzwC5G2OnXVMO6FUsvQlgUUXQ2itephWDLqDzbeCw==}
     engines: {node: '>= 0.4'}
 
-  es-to-primitive@1.3.4:
-    resolution: {integrity: sha512-yPDz7wqpg1/mmHLmS3tcfTfbw5f1eryXvyghYBffGdERwe+mV7ZcWzTR8LR17Kvqt3qfPurjlonmnq3MKXIOXw==}
+  es-to-primitive@1.3.5:
+    resolution: {integrity: sha512-1P7ByPeY0UlWBH621vfiupcYYrB6TcaCtGNlV7r93ZVdRH+QeipjeKjV/7JXMDOyVwP1gGsgfY0O7gU9yr+gRA==}
     engines: {node: '>= 0.4'}
 
   esbuild@0.28.2:
@@ -3634,17 +3599,17 @@ packages:
   fast-safe-stringify@2.1.1:
     resolution: {integrity: sha512-W+KJc2dmILlPplD/H4K9l9LcAHAfPtP6BY84uVLXQ6Evcz9Lcg33Y2z1IVblT6xdY54PXYVHEv+0Wpq8Io6zkA==}
 
-  fast-uri@3.1.9:
-    resolution: {integrity: sha512-hS/0Wt3Ya043oKXs0sIxrMpKQITXhMLIrVAKKXi4gozGC9v7YRWVnXIZzjNPTO02M9BdxLCWqK1yRXgNziVyJQ==}
+  fast-uri@3.1.10:
+    resolution: {integrity: sha512-gxhhkJzZR6vM+F6GLz+7y3fRsSCWbHyOmIyKkLUViyqQcgMfDpfwdUmvqpoGaGzk+aWn7UN+XdMxjtY6hzJT5A==}
 
-  fast-uri@4.2.4:
-    resolution: {integrity: sha512-ARrctoImibWG27hlPe0Gc93d6HwZBYipqd9QhnXyYzS101vKmqx2J/1R8kzhnnYTph0umtJqu9rqIuYtVDaAOg==}
+  fast-uri@4.2.5:
+    resolution: {integrity: sha512-uPdy4lO5AWh3EnBIM5+3xsZPUJ4vIJIiaZ+9jMpZHTXLS+Jv2Ab9rlAb9re6/Zl+z9qp+wtWelCRjT2CIvsH6Q==}
 
   fastify-plugin@6.0.1:
     resolution: {integrity: sha512-4wW4RxSmvPXLrh5mgQEiu43qU3bw44N2ss4FTkTkQIbprUhE+/s43QX0j/ttcztdWK7PEkHqVthdc5GdEGDvjA==}
 
-  fastify@5.12.10:
-    resolution: {integrity: sha512-ieKIElsU4FcDj/7IQ9y3WivB9MKY7z5c7g3MkKysqb+kW2aG5cQ9SPTY8DD7sM8uqWq1/PidFT/6GczhUZaaMg==}
+  fastify@5.12.13:
+    resolution: {integrity: sha512-gt/qzS5LOray8QPB0H5ijyJaQCTHonIZVhY+e3Z7f9qjpPNWOVDeBf/ZzZ7uaTrDDUtrqYJrYvCUD8wCveOZ2w==}
 
   fastq@1.20.5:
     resolution: {integrity: sha512-+dv5giXJKX0KDuv811PTv40wzmuwvan6gane0VJdtiThfHRFUzPIKp+Q9e1kT/oanUDCgj7ppIp8X2E2JWt8KQ==}
@@ -3679,10 +3644,6 @@ packages:
 
   forwarded@0.2.0:
     resolution: {integrity: sha512-buRG0fpBtRHSTCOASe6hD258tEubFoRLb4ZNA6NxMVHNw2gOcwHo9wyablzMzOA5z9xA9L1KNjk/Nt6MT9aYow==}
-    engines: {node: '>= 0.6'}
-
-  fresh@0.5.2:
-    resolution: {integrity: sha512-zJ2mQYM18rEFOudeV4GShTGIQ7RbzA7ozbU9I/XBpm7kqgMywgmylMwXHxZJmkVoYkna9d2pVXVXPdYTP9ej8Q==}
     engines: {node: '>= 0.6'}
 
   fresh@2.0.0:
@@ -3751,8 +3712,8 @@ packages:
     resolution: {integrity: sha512-DpLKbNU4WylpxJykQujfCcwYWiV/Jhm50Goo0wrVILAv5jOr9d+H+UR3PhSCD2rCCEIg0uc+G+muBTwD54JhDQ==}
     engines: {node: '>= 0.4'}
 
-  gopd@1.2.0:
-    resolution: {integrity: sha512-ZUKRh6/kUFoAiTAtTYPZJ3hw9wNxx+BIBOijnlG9PnrJsCcSjs1wyyD6vJpaYtgnzDrKYRSqf3OO6Rfa93xsRg==}
+  gopd@1.2.1:
+    resolution: {integrity: sha512-jsh/AW5GGZpbuckE03EaYCSjaj+2K+/LIZcTBChzDRfp46k5uq67QxJXTcoEdh7jeSwmkFU8+yJ+MKVi7GoC2w==}
     engines: {node: '>= 0.4'}
 
   grpc-health-check@2.1.0:
@@ -3786,17 +3747,9 @@ packages:
     resolution: {integrity: sha512-T2UbfbBEF32wiepXIsMlTW9+dDYC6wMh/t/vYA4tuOMKqWz/n3vr1NFSxQiyP+zk2mXsoMA/i/7qV6LKut1t1A==}
     engines: {node: '>= 0.4'}
 
-  hono@5.0.9:
-    resolution: {integrity: sha512-J7sonTp50wpQTaiq7zAhKtBbkGMEdZ6/krYQVXItTSCd/DOg9sV9XbLakgJU7PBYatNLeiRpmtrKUzHs0PUejg==}
+  hono@5.0.10:
+    resolution: {integrity: sha512-OH31GpzzgCwmOhDeKvGfl32/CSjhB9KfvDuBvw3uruuLIWWwPjlTCiiflUaKzp2ejLBwGfv5uyRE/ZtJSMVfRw==}
     engines: {node: '>=22.12.0'}
-
-  http-assert@1.5.0:
-    resolution: {integrity: sha512-uPpH7OKX4H25hBmU6G1jWNaqJGpTXxey+YOUizJUAgu0AjLUeC8D73hTrhvDS5D+GJN1DN1+hhc/eF/wpxtp0w==}
-    engines: {node: '>= 0.8'}
-
-  http-errors@1.8.1:
-    resolution: {integrity: sha512-Kpk9Sm7NmI+RHhnj6OIWDI1d6fIoFAtFt9RLaTMRlg/8w49juAStsrBgp0Dp4OdxdVbRIeKhtCUvoi/RuAhO4g==}
-    engines: {node: '>= 0.6'}
 
   http-errors@2.0.1:
     resolution: {integrity: sha512-4FbRdAX+bSdmo4AUFuS0WNiPz8NgFt+r8ThgNWmlrjQjt1Q7ZR9+zTlce2859x4KSXrwIsaeTqDoKQmtP8pLmQ==}
@@ -4013,9 +3966,14 @@ packages:
   koa-compose@4.3.1:
     resolution: {integrity: sha512-g8JWvyv553ojm9N7I3v45M6FT+6iLEARFysh6e3CWXkhrqCcj3qmrdN37OhpGJ0sXtQ27y+ayDOdv1FQsq20UQ==}
 
-  koa@3.3.1:
-    resolution: {integrity: sha512-SzMFStC6+LiumxgcdTxpmQgk9W8W2Ci40fP5i7E0x1Lep7r6e6MJ52xBd5w8gkXHhpW8EFQVaLJ4bDEVERRgpA==}
-    engines: {node: '>= 18'}
+  koa@4.0.0:
+    resolution: {integrity: sha512-VvHnOkD14RnAIuvBQwybgzMuAEKgHSq/RvsUiiYZc8B+SLRwH7Lz6DG618Vcz8mgXmokH4LCqypbZxVGLXeNHQ==}
+    engines: {node: '>= 22.12'}
+    peerDependencies:
+      '@types/node': '>=22'
+    peerDependenciesMeta:
+      '@types/node':
+        optional: true
 
   kubernetes-models@5.1.0:
     resolution: {integrity: sha512-ym4Kiyr8BzGIWj4f853ytVYES1B8C1BdONRP5zodItPD1o//OEKuTwC5nFV3ZJtFGeMqOFbIYkpunSVXSlHS8g==}
@@ -4481,8 +4439,8 @@ packages:
     resolution: {integrity: sha512-9ZhXKM/rw350N1ovuWHbGxnGh/SNJ4cnxHiM0rxE4VN41wsg8P8zWn9hv/buK00RP4WvlOyr/RBDiptyxVbkZQ==}
     engines: {node: '>=0.10.0'}
 
-  preact@11.3.0:
-    resolution: {integrity: sha512-wVrk8JgYg6prRFvdGssPI+ZDFNKc5sAlihtovQ/9ZiLYgqctQMGCzlXuPUeYuAO7WwjTPLhvsrD+xMrHZqdKfg==}
+  preact@11.3.1:
+    resolution: {integrity: sha512-LYBONQanuHO4xFk76Si0SwcLI4myGBcRo9pO/DVT3j9OBUQw/JfYgR5rLoAIQYF+oREtJtKHFMiGCPQid9mZFg==}
     peerDependencies:
       preact-render-to-string: '>=6.7.0'
     peerDependenciesMeta:
@@ -4552,8 +4510,8 @@ packages:
     resolution: {integrity: sha512-VXUdgSiUrE/WZXn6gUIVVIsg0+Hp6VPZPOaHCay+OuFKy6u/8ktmeNEf+U5qSA8jzGGFsg8jrDNu1BeHpz2pJA==}
     engines: {node: '>=10'}
 
-  readdirp@5.1.1:
-    resolution: {integrity: sha512-Kko+Y5XQ6fM+Ce3dq3m9YGxnacYZYl9cA1wZjaF3Vbry2L3i1qVg8+CAgNPsXRArPMUMCaOR7oa9Nqntc43JKA==}
+  readdirp@5.2.0:
+    resolution: {integrity: sha512-+bL7WbbC24sfOYREcZl//Dd+Lq/wJFNoz/v6LJssAelUPTRMX9G0tIAmus9DE48vszaLgwB90F9e2uFasfSi6w==}
     engines: {node: '>= 20.19.0'}
 
   real-require@1.0.0:
@@ -4696,8 +4654,8 @@ packages:
     resolution: {integrity: sha512-xRXBn0pPqQTVQiC8wyQrKs2MOlX24zQ0POGaj0kultvoOCstBQM5yvOhAVSUwOMjQtTvsPWoNCHfPGwaaQJhTw==}
     engines: {node: '>= 18'}
 
-  set-cookie-parser@4.1.1:
-    resolution: {integrity: sha512-Dv451Ojnrp3T2akfqOlX2bAwMJRR76ZHGzg/M14/7N9s1/46yc+afuWkBf0X6Tm1mBxk9WnnojBmizuNHNS82g==}
+  set-cookie-parser@4.2.0:
+    resolution: {integrity: sha512-ZoeZKM48qkDqzBtpgDD3ulVmCo7f5GY9tt+S1GgqdcVENnQcVBKn9PXTYyPyf9FLics1ksZ9XpWv7B7/SkcUGg==}
 
   set-function-length@1.2.2:
     resolution: {integrity: sha512-pgRc4hJ4/sNjWCSS9AmnS40x3bNMDTknHgL5UaMBTMyJnU90EgWh1Rz+MC9eFu4BuN/UwZjKQuY/1v3rM7HMfg==}
@@ -4748,10 +4706,6 @@ packages:
   standardwebhooks@1.4.2:
     resolution: {integrity: sha512-o+vfJtMhDfyEYh9d8qdPcr4OWN7uhru7CARM+sGaGtvc4c8+Sc/tCCFIsixuZK+lGFexM1TRXY4rAKUe7QUHbA==}
 
-  statuses@1.5.0:
-    resolution: {integrity: sha512-OpZ3zP+jT1PI7I8nemJX4AKmAX070ZkYPVWV/AaKTJl+tXCTGyVdC1a4SL8RUQYEwk/f34ZX8UTykN68FwrqAA==}
-    engines: {node: '>= 0.6'}
-
   statuses@2.0.2:
     resolution: {integrity: sha512-DvEy55V3DB7uknRo+4iOGT5fP1slR8wQohVdknigZPMpMstaKJQWhwiYBACJE3Ul2pTnATihhBYnRhZQHGBiRw==}
     engines: {node: '>= 0.8'}
@@ -4775,16 +4729,16 @@ packages:
     resolution: {integrity: sha512-2MOboAIRIszVGZVPA2Zqwj0ujd0o+xAZ5y2ft4OcD4kuVQ4phZxq0Sv7YTY8yaDA2CSMXch1EWTkJw+tTJZTzA==}
     engines: {node: '>=22'}
 
-  string.prototype.trim@1.2.11:
-    resolution: {integrity: sha512-PwvK7BU+CMTJGYQCTZb5RWXIML92lftJLhQz1tBzgKiqGxJaMlBAa48POXaNAC2s4y8jr3EFqrkF9+44neS46w==}
+  string.prototype.trim@1.2.12:
+    resolution: {integrity: sha512-ig7ThXlvX7o/E0TM3nZXIzBWr/DVAz/oLKO6T3jcSBgTRTwD5aCoxAiHkJ80xT1PZr+AjpylNDiQaxmlkTWVcA==}
     engines: {node: '>= 0.4'}
 
-  string.prototype.trimend@1.0.10:
-    resolution: {integrity: sha512-2+3aDAOmPTmuFwjDnmJG2ctEkQKVki7vOSqaxkv42Mowj1V6PnvuwFCRrR5lChUux1TBskPjfkeTOhqczDMxTw==}
+  string.prototype.trimend@1.0.11:
+    resolution: {integrity: sha512-xjR+CdUkqYW9pRwZa/khArkpEde9ZVFZiim5qyA+99iKmAkn8xHn1YGQPOQ72mj4sOcIES09aG1GjYUfbnLGPg==}
     engines: {node: '>= 0.4'}
 
-  string.prototype.trimstart@1.0.8:
-    resolution: {integrity: sha512-UXSH262CSZY1tfu3G3Secr6uGLCFVPMhIqHjlgCUtCCcgihYc/xKs9djMTMUOb2j1mVSeU8EU6NWc/iQKU6Gfg==}
+  string.prototype.trimstart@1.0.9:
+    resolution: {integrity: sha512-43UjUygANSThV8OMBkOJ5YU5ATYw22o/RU1+NNQXS3iFtvinzm4G2vKuXmzj3V/SoP7DUviwnFsrmOYyGuxlsA==}
     engines: {node: '>= 0.4'}
 
   strip-ansi@6.0.1:
@@ -5160,126 +5114,126 @@ packages:
     resolution: {integrity: sha512-GZtjxm/J/4TSxuL3FNYjCmLktBTnIw/rVmKSIyKeYAZpmJB2ig9VauCC5xsa82GNKVKDAqpOn3KVzNt0zmrU0g==}
     engines: {node: '>=12'}
 
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
 snapshots:
 
-  '@aws-sdk/core@3.982.6':
+  '@aws-sdk/core@3.982.8':
     dependencies:
-      '@aws-sdk/types': 3.975.4
-      '@aws-sdk/xml-builder': 3.972.48
+      '@aws-sdk/types': 3.975.5
+      '@aws-sdk/xml-builder': 3.972.49
       '@aws/lambda-invoke-store': 0.3.0
       '@smithy/core': 3.45.0
       '@smithy/signature-v4': 5.9.0
       '@smithy/types': 4.23.0
-      bowser: 2.15.1
+      bowser: 2.15.2
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-env@3.972.96':
+  '@aws-sdk/credential-provider-env@3.972.98':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-http@3.973.6':
+  '@aws-sdk/credential-provider-http@3.973.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
       '@smithy/node-http-handler': 4.15.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-ini@3.974.7':
+  '@aws-sdk/credential-provider-ini@3.974.9':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/credential-provider-env': 3.972.96
-      '@aws-sdk/credential-provider-http': 3.973.6
-      '@aws-sdk/credential-provider-login': 3.973.6
-      '@aws-sdk/credential-provider-process': 3.972.96
-      '@aws-sdk/credential-provider-sso': 3.974.6
-      '@aws-sdk/credential-provider-web-identity': 3.973.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/credential-provider-env': 3.972.98
+      '@aws-sdk/credential-provider-http': 3.973.8
+      '@aws-sdk/credential-provider-login': 3.973.8
+      '@aws-sdk/credential-provider-process': 3.972.98
+      '@aws-sdk/credential-provider-sso': 3.974.8
+      '@aws-sdk/credential-provider-web-identity': 3.973.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/credential-provider-imds': 4.7.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-login@3.973.6':
+  '@aws-sdk/credential-provider-login@3.973.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-process@3.972.96':
+  '@aws-sdk/credential-provider-process@3.972.98':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-sso@3.974.6':
+  '@aws-sdk/credential-provider-sso@3.974.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/token-providers': 3.1203.0
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/token-providers': 3.1205.0
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-web-identity@3.973.6':
+  '@aws-sdk/credential-provider-web-identity@3.973.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/nested-clients@3.998.14':
+  '@aws-sdk/nested-clients@3.998.16':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/signature-v4-multi-region': 3.996.57
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/signature-v4-multi-region': 3.996.59
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
       '@smithy/node-http-handler': 4.15.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/signature-v4-multi-region@3.996.57':
+  '@aws-sdk/signature-v4-multi-region@3.996.59':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/signature-v4': 5.9.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/token-providers@3.1203.0':
+  '@aws-sdk/token-providers@3.1205.0':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/types@3.975.4':
+  '@aws-sdk/types@3.975.5':
     dependencies:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/xml-builder@3.972.48':
+  '@aws-sdk/xml-builder@3.972.49':
     dependencies:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
@@ -5470,7 +5424,7 @@ snapshots:
   '@esbuild/win32-x64@0.28.2':
     optional: true
 
-  '@event-driven-io/emmett@0.42.0(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)':
+  '@event-driven-io/emmett@0.42.5(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)':
     dependencies:
       '@types/async-retry': 1.4.9
       async-retry: 1.3.3
@@ -5487,13 +5441,13 @@ snapshots:
     dependencies:
       ajv: 8.21.0
       ajv-formats: 3.0.1
-      fast-uri: 4.2.4
+      fast-uri: 4.2.5
 
   '@fastify/ajv-compiler@5.0.0':
     dependencies:
       ajv: 8.21.0
       ajv-formats: 3.0.1
-      fast-uri: 4.2.4
+      fast-uri: 4.2.5
 
   '@fastify/compress@9.4.3':
     dependencies:
@@ -5563,9 +5517,9 @@ snapshots:
       '@grpc/proto-loader': 0.7.15
       protobufjs: 7.6.6
 
-  '@hono/node-server@2.2.0(hono@5.0.9)':
+  '@hono/node-server@2.2.1(hono@5.0.10)':
     dependencies:
-      hono: 5.0.9
+      hono: 5.0.10
 
   '@jridgewell/gen-mapping@0.3.13':
     dependencies:
@@ -5643,11 +5597,11 @@ snapshots:
   '@ljharb/resumer@0.1.3':
     dependencies:
       '@ljharb/through': 2.3.14
-      call-bind: 1.0.9
+      call-bind: 1.0.10
 
   '@ljharb/through@2.3.14':
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
 
   '@lukeed/csprng@1.1.0': {}
 
@@ -6201,10 +6155,6 @@ snapshots:
 
   '@tokenizer/token@1.0.0': {}
 
-  '@types/accepts@1.3.7':
-    dependencies:
-      '@types/node': 26.6.13
-
   '@types/async-retry@1.4.9':
     dependencies:
       '@types/retry': 0.12.5
@@ -6240,18 +6190,11 @@ snapshots:
     dependencies:
       '@types/node': 26.6.13
 
-  '@types/cookies@0.9.2':
-    dependencies:
-      '@types/connect': 3.4.38
-      '@types/express': 5.0.6
-      '@types/keygrip': 1.0.6
-      '@types/node': 26.6.13
-
   '@types/deep-eql@4.0.2': {}
 
   '@types/estree@1.0.11': {}
 
-  '@types/events@3.0.3': {}
+  '@types/events@3.0.4': {}
 
   '@types/express-serve-static-core@5.1.5':
     dependencies:
@@ -6274,25 +6217,7 @@ snapshots:
     dependencies:
       '@types/unist': 3.0.3
 
-  '@types/http-assert@1.5.6': {}
-
   '@types/http-errors@2.0.5': {}
-
-  '@types/keygrip@1.0.6': {}
-
-  '@types/koa-compose@3.2.9':
-    dependencies:
-      '@types/koa': 3.0.6
-
-  '@types/koa@3.0.6':
-    dependencies:
-      '@types/accepts': 1.3.7
-      '@types/cookies': 0.9.2
-      '@types/http-assert': 1.5.6
-      '@types/http-errors': 2.0.5
-      '@types/keygrip': 1.0.6
-      '@types/koa-compose': 3.2.9
-      '@types/node': 26.6.13
 
   '@types/node@26.6.13':
     dependencies:
@@ -6441,11 +6366,6 @@ snapshots:
 
   abstract-logging@2.0.1: {}
 
-  accepts@1.3.9:
-    dependencies:
-      mime-types: 2.1.35
-      negotiator: 0.6.5
-
   accepts@2.0.0:
     dependencies:
       mime-types: 3.0.2
@@ -6476,7 +6396,7 @@ snapshots:
   ajv@8.21.0:
     dependencies:
       fast-deep-equal: 3.1.5
-      fast-uri: 3.1.9
+      fast-uri: 3.1.10
       json-schema-traverse: 1.1.0
       require-from-string: 2.0.2
 
@@ -6511,7 +6431,7 @@ snapshots:
 
   array.prototype.flatmap@1.3.3:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-shim-unscopables: 1.1.0
@@ -6519,7 +6439,7 @@ snapshots:
   arraybuffer.prototype.slice@1.0.4:
     dependencies:
       array-buffer-byte-length: 1.0.2
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-errors: 1.3.0
@@ -6599,7 +6519,7 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
-  bowser@2.15.1: {}
+  bowser@2.15.2: {}
 
   brace-expansion@1.1.22:
     dependencies:
@@ -6637,7 +6557,7 @@ snapshots:
       es-errors: 1.3.0
       function-bind: 1.1.2
 
-  call-bind@1.0.9:
+  call-bind@1.0.10:
     dependencies:
       call-bind-apply-helpers: 1.0.2
       es-define-property: 1.0.3
@@ -6655,7 +6575,7 @@ snapshots:
 
   chokidar@5.0.0:
     dependencies:
-      readdirp: 5.1.1
+      readdirp: 5.2.0
 
   cidr-regex@5.0.5: {}
 
@@ -6726,7 +6646,7 @@ snapshots:
 
   consola@3.4.2: {}
 
-  content-disposition@1.0.1: {}
+  content-disposition@1.1.0: {}
 
   content-disposition@2.0.1: {}
 
@@ -6792,12 +6712,10 @@ snapshots:
     dependencies:
       ms: 2.1.3
 
-  deep-equal@1.0.1: {}
-
   deep-equal@2.2.3:
     dependencies:
       array-buffer-byte-length: 1.0.2
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       es-get-iterator: 1.1.3
       get-intrinsic: 1.3.3
       is-arguments: 1.2.0
@@ -6815,23 +6733,19 @@ snapshots:
       which-collection: 1.0.2
       which-typed-array: 1.1.24
 
-  define-data-property@1.1.5:
+  define-data-property@1.1.6:
     dependencies:
       es-define-property: 1.0.3
       es-errors: 1.3.0
-      gopd: 1.2.0
+      gopd: 1.2.1
 
   define-properties@1.2.1:
     dependencies:
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       has-property-descriptors: 1.0.3
       object-keys: 1.1.1
 
   defined@1.0.1: {}
-
-  delegates@1.0.0: {}
-
-  depd@1.1.2: {}
 
   depd@2.0.0: {}
 
@@ -6863,7 +6777,7 @@ snapshots:
     dependencies:
       call-bind-apply-helpers: 1.0.2
       es-errors: 1.3.0
-      gopd: 1.2.0
+      gopd: 1.2.1
 
   ee-first@1.1.1: {}
 
@@ -6885,7 +6799,7 @@ snapshots:
       array-buffer-byte-length: 1.0.2
       arraybuffer.prototype.slice: 1.0.4
       available-typed-arrays: 1.0.7
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       data-view-buffer: 1.0.2
       data-view-byte-length: 1.0.2
@@ -6894,13 +6808,13 @@ snapshots:
       es-errors: 1.3.0
       es-object-atoms: 1.1.2
       es-set-tostringtag: 2.1.1
-      es-to-primitive: 1.3.4
+      es-to-primitive: 1.3.5
       function.prototype.name: 1.2.0
       get-intrinsic: 1.3.3
       get-proto: 1.0.1
       get-symbol-description: 1.1.0
       globalthis: 1.0.4
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-property-descriptors: 1.0.3
       has-proto: 1.2.0
       has-symbols: 1.1.0
@@ -6927,9 +6841,9 @@ snapshots:
       safe-regex-test: 1.1.0
       set-proto: 1.0.0
       stop-iteration-iterator: 1.1.0
-      string.prototype.trim: 1.2.11
-      string.prototype.trimend: 1.0.10
-      string.prototype.trimstart: 1.0.8
+      string.prototype.trim: 1.2.12
+      string.prototype.trimend: 1.0.11
+      string.prototype.trimstart: 1.0.9
       typed-array-buffer: 1.0.3
       typed-array-byte-length: 1.0.3
       typed-array-byte-offset: 1.0.5
@@ -6943,7 +6857,7 @@ snapshots:
 
   es-get-iterator@1.1.3:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       get-intrinsic: 1.3.3
       has-symbols: 1.1.0
       is-arguments: 1.2.0
@@ -6970,11 +6884,12 @@ snapshots:
     dependencies:
       hasown: 2.0.4
 
-  es-to-primitive@1.3.4:
+  es-to-primitive@1.3.5:
     dependencies:
+      define-data-property: 1.1.6
       es-abstract-get: 1.0.0
-      es-define-property: 1.0.3
       es-errors: 1.3.0
+      has-property-descriptors: 1.0.3
       is-callable: 1.2.8
       is-date-object: 1.1.0
       is-symbol: 1.1.1
@@ -7089,7 +7004,7 @@ snapshots:
       '@fastify/merge-json-schemas': 0.2.2
       ajv: 8.21.0
       ajv-formats: 3.0.1
-      fast-uri: 4.2.4
+      fast-uri: 4.2.5
       json-schema-ref-resolver: 3.0.1
       rfdc: 1.4.1
 
@@ -7099,13 +7014,13 @@ snapshots:
 
   fast-safe-stringify@2.1.1: {}
 
-  fast-uri@3.1.9: {}
+  fast-uri@3.1.10: {}
 
-  fast-uri@4.2.4: {}
+  fast-uri@4.2.5: {}
 
   fastify-plugin@6.0.1: {}
 
-  fastify@5.12.10:
+  fastify@5.12.13:
     dependencies:
       '@fastify/ajv-compiler': 4.0.9
       '@fastify/error': 4.3.0
@@ -7169,8 +7084,6 @@ snapshots:
 
   forwarded@0.2.0: {}
 
-  fresh@0.5.2: {}
-
   fresh@2.0.0: {}
 
   fs-native-extensions@1.6.0:
@@ -7189,7 +7102,7 @@ snapshots:
 
   function.prototype.name@1.2.0:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       es-define-property: 1.0.3
       es-errors: 1.3.0
@@ -7220,7 +7133,7 @@ snapshots:
       function-bind: 1.1.2
       generator-function: 2.0.1
       get-proto: 1.0.1
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-symbols: 1.1.0
       hasown: 2.0.4
       math-intrinsics: 1.1.0
@@ -7252,9 +7165,9 @@ snapshots:
   globalthis@1.0.4:
     dependencies:
       define-properties: 1.2.1
-      gopd: 1.2.0
+      gopd: 1.2.1
 
-  gopd@1.2.0: {}
+  gopd@1.2.1: {}
 
   grpc-health-check@2.1.0:
     dependencies:
@@ -7264,7 +7177,7 @@ snapshots:
 
   has-dynamic-import@2.1.1:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       get-intrinsic: 1.3.3
 
@@ -7286,20 +7199,7 @@ snapshots:
     dependencies:
       function-bind: 1.1.2
 
-  hono@5.0.9: {}
-
-  http-assert@1.5.0:
-    dependencies:
-      deep-equal: 1.0.1
-      http-errors: 1.8.1
-
-  http-errors@1.8.1:
-    dependencies:
-      depd: 1.1.2
-      inherits: 2.0.4
-      setprototypeof: 1.2.0
-      statuses: 1.5.0
-      toidentifier: 1.0.1
+  hono@5.0.10: {}
 
   http-errors@2.0.1:
     dependencies:
@@ -7341,7 +7241,7 @@ snapshots:
 
   is-array-buffer@3.0.5:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       get-intrinsic: 1.3.3
 
@@ -7419,7 +7319,7 @@ snapshots:
   is-regex@1.2.1:
     dependencies:
       call-bound: 1.0.4
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-tostringtag: 1.0.2
       hasown: 2.0.4
 
@@ -7476,7 +7376,7 @@ snapshots:
   json-schema-resolver@3.0.0:
     dependencies:
       debug: 4.4.3
-      fast-uri: 3.1.9
+      fast-uri: 3.1.10
       rfdc: 1.4.1
     transitivePeerDependencies:
       - supports-color
@@ -7510,26 +7410,20 @@ snapshots:
 
   koa-compose@4.3.1: {}
 
-  koa@3.3.1:
+  koa@4.0.0(@types/node@26.6.13):
     dependencies:
-      accepts: 1.3.9
-      content-disposition: 1.0.1
+      accepts: 2.0.0
+      content-disposition: 1.1.0
       content-type: 1.0.5
       cookies: 0.9.2
-      delegates: 1.0.0
-      destroy: 1.2.0
-      encodeurl: 2.0.3
-      escape-html: 1.0.3
-      fresh: 0.5.2
-      http-assert: 1.5.0
       http-errors: 2.0.1
       koa-compose: 4.3.1
       mime-types: 3.0.2
-      on-finished: 2.4.2
       parseurl: 1.3.3
       statuses: 2.0.2
       type-is: 2.1.0
-      vary: 1.1.2
+    optionalDependencies:
+      '@types/node': 26.6.13
 
   kubernetes-models@5.1.0:
     dependencies:
@@ -7568,7 +7462,7 @@ snapshots:
       '@fastify/deepmerge': 3.2.4
       cookie: 2.0.2
       process-warning: 5.1.1
-      set-cookie-parser: 4.1.1
+      set-cookie-parser: 4.2.0
 
   lightningcss-android-arm64@1.33.0:
     optional: true
@@ -7715,10 +7609,10 @@ snapshots:
 
   mock-property@1.1.2:
     dependencies:
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       es-errors: 1.3.0
       functions-have-names: 1.2.3
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-property-descriptors: 1.0.3
       hasown: 2.0.4
       isarray: 2.0.5
@@ -7781,14 +7675,14 @@ snapshots:
 
   object-is@1.1.6:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
 
   object-keys@1.1.1: {}
 
   object.assign@4.1.7:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       define-properties: 1.2.1
       es-object-atoms: 1.1.2
@@ -7797,7 +7691,7 @@ snapshots:
 
   object.entries@1.1.9:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       define-properties: 1.2.1
       es-object-atoms: 1.1.2
@@ -7987,7 +7881,7 @@ snapshots:
     dependencies:
       xtend: 4.0.2
 
-  preact@11.3.0: {}
+  preact@11.3.1: {}
 
   process-warning@5.1.1: {}
 
@@ -8053,7 +7947,7 @@ snapshots:
   re2-wasm@1.0.2:
     optional: true
 
-  readdirp@5.1.1: {}
+  readdirp@5.2.0: {}
 
   real-require@1.0.0: {}
 
@@ -8065,7 +7959,7 @@ snapshots:
 
   reflect.getprototypeof@1.0.10:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-errors: 1.3.0
@@ -8076,11 +7970,11 @@ snapshots:
 
   regexp.prototype.flags@1.5.4:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-errors: 1.3.0
       get-proto: 1.0.1
-      gopd: 1.2.0
+      gopd: 1.2.1
       set-function-name: 2.0.2
 
   require-addon@1.3.0:
@@ -8202,7 +8096,7 @@ snapshots:
 
   safe-array-concat@1.1.4:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       get-intrinsic: 1.3.3
       has-symbols: 1.1.0
@@ -8264,20 +8158,20 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
-  set-cookie-parser@4.1.1: {}
+  set-cookie-parser@4.2.0: {}
 
   set-function-length@1.2.2:
     dependencies:
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       es-errors: 1.3.0
       function-bind: 1.1.2
       get-intrinsic: 1.3.3
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-property-descriptors: 1.0.3
 
   set-function-name@2.0.2:
     dependencies:
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       es-errors: 1.3.0
       functions-have-names: 1.2.3
       has-property-descriptors: 1.0.3
@@ -8332,8 +8226,6 @@ snapshots:
 
   standardwebhooks@1.4.2: {}
 
-  statuses@1.5.0: {}
-
   statuses@2.0.2: {}
 
   std-env@4.3.0: {}
@@ -8356,27 +8248,26 @@ snapshots:
       get-east-asian-width: 1.7.0
       strip-ansi: 7.2.0
 
-  string.prototype.trim@1.2.11:
+  string.prototype.trim@1.2.12:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-object-atoms: 1.1.2
       has-property-descriptors: 1.0.3
-      safe-regex-test: 1.1.0
 
-  string.prototype.trimend@1.0.10:
+  string.prototype.trimend@1.0.11:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       define-properties: 1.2.1
       es-object-atoms: 1.1.2
 
-  string.prototype.trimstart@1.0.8:
+  string.prototype.trimstart@1.0.9:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-object-atoms: 1.1.2
 
@@ -8414,7 +8305,7 @@ snapshots:
       '@ljharb/resumer': 0.1.3
       '@ljharb/through': 2.3.14
       array.prototype.every: 1.1.7
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       deep-equal: 2.2.3
       defined: 1.0.1
@@ -8434,7 +8325,7 @@ snapshots:
       object-keys: 1.1.1
       object.assign: 4.1.7
       resolve: 2.0.0-next.7
-      string.prototype.trim: 1.2.11
+      string.prototype.trim: 1.2.12
 
   tarn@3.1.2: {}
 
@@ -8541,26 +8432,26 @@ snapshots:
 
   typed-array-byte-length@1.0.3:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       for-each: 0.3.5
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-proto: 1.2.0
       is-typed-array: 1.1.15
 
   typed-array-byte-offset@1.0.5:
     dependencies:
       available-typed-arrays: 1.0.7
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       for-each: 0.3.5
-      gopd: 1.2.0
+      gopd: 1.2.1
       is-typed-array: 1.1.15
       reflect.getprototypeof: 1.0.10
 
   typed-array-length@1.0.8:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       for-each: 0.3.5
-      gopd: 1.2.0
+      gopd: 1.2.1
       is-typed-array: 1.1.15
       possible-typed-array-names: 1.1.0
       reflect.getprototypeof: 1.0.10
@@ -8730,11 +8621,11 @@ snapshots:
   which-typed-array@1.1.24:
     dependencies:
       available-typed-arrays: 1.0.7
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       for-each: 0.3.5
       get-proto: 1.0.1
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-tostringtag: 1.0.2
 
   why-is-node-running@3.2.1: {}
@@ -8765,4 +8656,4 @@ snapshots:
       y18n: 5.0.8
       yargs-parser: 21.1.1
 
-  zod@4.7.3: {}
+  zod@4.7.4: {}
