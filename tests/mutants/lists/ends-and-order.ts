@@ -15,7 +15,7 @@ export const mutants: Mutant[] = [
     name: 'a start at the next sequence warns',
     promise: 'Input is not taken for something else',
     file: 'packages/core/src/contract/cursor/future-starts.ts',
-    before: 'place.sequence + 1 >= target',
+    before: 'reached.sequence + 1 >= target',
     after: 'place.sequence >= target',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
     title: 'beyond the next sequence',

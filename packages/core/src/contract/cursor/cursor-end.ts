@@ -14,9 +14,9 @@ import { type Clock, nanoseconds } from '../clock.js'
 import { firstIdSince } from '../time/time-starts.js'
 
 export class CursorEnd {
-  /** The id at which the plain reader ends. */
+  /** The id at which the underlying read of the log ends. */
   readonly to: bigint | undefined
-  /** Whether the plain reader waits for new events. */
+  /** Whether that read waits for new events. */
   readonly follow: boolean
   readonly #time: bigint | undefined
   /** The event at which the read ends, even though its query does not match it. */

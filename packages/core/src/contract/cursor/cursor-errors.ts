@@ -1,4 +1,7 @@
-/** Why a cursor refuses a commit, or ends a consumer. `topics` is the name of the cursor's topics. */
+/**
+ * The errors with which a cursor refuses a commit, or ends a consumer. `topics` is the one string under which the log
+ * stores the cursor's topic, prefix or list of topics.
+ */
 import type { EventReference } from '../api/cursor-api.js'
 import { describeTopics, isOverSeveral } from '../arguments/cursor-topics.js'
 import { GoetheError } from '../errors.js'
@@ -13,7 +16,7 @@ export function fencedError(topics: string, consumer: string, what: string): Goe
   )
 }
 
-/** For a commit in an earlier session. */
+/** For a commit from a reader that no longer owns the cursor. */
 export function takenOverError(topics: string, consumer: string): GoetheError {
   return fencedError(
     topics,

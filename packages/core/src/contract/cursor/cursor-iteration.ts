@@ -2,6 +2,9 @@
  * One iteration of a cursor's reader, which passes on the events of a plain reader. When the same cursor object seeks
  * or starts another read, its `ReadFence` either makes the iteration skip ahead or fences it. A fenced iteration
  * rejects with GOETHE_FENCED in place of its next event.
+ *
+ * The *plain reader* is an ordinary read of the log, which begins after the cursor's position. The iteration replaces
+ * it after a forward seek, and when events that the program must not get have used up its limit.
  */
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { EventReference } from '../api/cursor-api.js'
@@ -64,14 +67,15 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   /** A forward seek, after which the iteration needs a new reader. */
   #pendingSeek: Promise<unknown> | undefined
   /** True from such a seek until the next event. */
-  #isAhead = false
+  #hasSkippedAhead = false
   /** Resolves when `ReadFence` has decided whether a seek fences this iteration. */
   #fenceDecision: Promise<unknown> | undefined
+  /** Fetched events that `rewind` has given back. They come before those of the plain reader. */
   #unread: LogEvent[] = []
   /** How many more events the limit allows. */
   #left: number
   /** The last event of a reader with a limit, if skipped events have used a part of that limit. */
-  #shortAfter: EventReference | undefined
+  #continueAfter: EventReference | undefined
   /** True if the iteration has replaced such a reader with one that has no limit. */
   #isUnlimited = false
   /** True once the plain reader has supplied the event of `endsAt`. */
@@ -107,8 +111,8 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   skipTo(target: ExactTarget, move: Promise<unknown>): void {
     const { id, sequence } = this.last!
     // A seek that skips only the current event needs no new reader.
-    if (!this.#isAhead && !isBefore({ id: id + 1n, sequence: sequence + 1 }, target)) return
-    this.#isAhead = true
+    if (!this.#hasSkippedAhead && !isBefore({ id: id + 1n, sequence: sequence + 1 }, target)) return
+    this.#hasSkippedAhead = true
     // The caller of `seek` gets its error.
     this.#pendingSeek = move.catch(() => undefined)
     this.#stopReader()
@@ -203,20 +207,24 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
       this.#reopen()
       return await this.#readAll()
     }
-    const gap = await this.#check(all, all.length < this.#left)
+    const gap = await this.#findGap(all, all.length < this.#left)
     if (gap !== undefined) throw gap.error
     const events = this.#withoutSkipped(all)
     if (events.length === all.length || all.length < this.#left) return events
-    this.#readOn()
+    this.#continueWithoutLimit()
     return await this.#addRest(events)
   }
 
-  /** `isShort` is true if the plain reader has ended before the limit. That is also so if this iteration has closed it. */
-  #check(events: readonly LogEvent[], isShort: boolean): ReturnType<GapWatch> {
+  /**
+   * Checks whether a trim has removed events before or among these. `isShort` is true if the plain reader has ended
+   * before the limit. That is also so if this iteration has closed it.
+   */
+  #findGap(events: readonly LogEvent[], isShort: boolean): ReturnType<GapWatch> {
     const isStopped =
       this.hasEnded ||
       this.#pendingSeek !== undefined ||
       (this.#read.follow && this.#fencedBy !== undefined)
+    // True if the log's check for trims at the start of the read also holds for these events.
     const isCovered = (this.#reader as Partial<Reader>).isCovered?.() === true
     return this.#watch?.(events, { isCovered, isLast: isShort && !isStopped })
   }
@@ -233,15 +241,15 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
     if (skips === undefined || all.length === 0) return all
     const events = all.filter((event) => !skips(event))
     if (this.#isUnlimited) return events.slice(0, this.#left)
-    const isShort = events.length < all.length || this.#shortAfter !== undefined
-    if (isShort && this.#left < Infinity) this.#shortAfter = all.at(-1)
+    const isShort = events.length < all.length || this.#continueAfter !== undefined
+    if (isShort && this.#left < Infinity) this.#continueAfter = all.at(-1)
     return events
   }
 
   /** Continues after a reader whose limit has counted skipped events. Many more of those may follow. */
-  #readOn(): void {
-    const last = this.#shortAfter!
-    this.#shortAfter = this.#batches = undefined
+  #continueWithoutLimit(): void {
+    const last = this.#continueAfter!
+    this.#continueAfter = this.#batches = undefined
     this.#isUnlimited = true
     this.#reader = this.#read.open(() => Promise.resolve(last), Infinity)
   }
@@ -271,12 +279,12 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
         if (this.#gap !== undefined) throw this.#gap.error
         this.#batches ??= this.#reader.batches() as EventBatches
         events = (await this.#batches.next()).value ?? []
-        this.#gap = await this.#check(events, events.length === 0 && this.#left > 0)
+        this.#gap = await this.#findGap(events, events.length === 0 && this.#left > 0)
         if (this.#gap?.intactCount === 0) continue
         if (this.#gap !== undefined) events = events.slice(0, this.#gap.intactCount)
         const isEnd = events.length === 0
-        if (isEnd && this.#shortAfter !== undefined && !this.hasEnded) {
-          this.#readOn()
+        if (isEnd && this.#continueAfter !== undefined && !this.hasEnded) {
+          this.#continueWithoutLimit()
           continue
         }
         events = this.#beforeEnd(this.#withoutSkipped(events))
@@ -292,7 +300,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
 
   #reopen(): void {
     const move = this.#pendingSeek
-    this.#pendingSeek = this.#batches = this.#gap = this.#shortAfter = undefined
+    this.#pendingSeek = this.#batches = this.#gap = this.#continueAfter = undefined
     this.#isUnlimited = this.#isAtEnd = false
     this.#unread = []
     this.#reader = this.#read.open(async () => {
@@ -309,7 +317,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
 
   #markDelivered(events: LogEvent[]): LogEvent[] {
     this.#left -= events.length
-    this.#isAhead = false
+    this.#hasSkippedAhead = false
     if (this.givesArrays) this.#last = events.at(-1) ?? this.#last
     return events
   }

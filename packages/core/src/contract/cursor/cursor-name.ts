@@ -1,4 +1,4 @@
-/** A cursor or a consumer. `topic` is the name of its topics. */
+/** Identifies a cursor or a consumer. `topic` is the one string that stands for its topic, prefix or list of topics. */
 export interface CursorName {
   readonly topic: string
   readonly consumer: string

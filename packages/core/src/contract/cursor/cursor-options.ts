@@ -20,7 +20,9 @@ export interface OwnCursorOptions extends CursorOptions {
    * whose callers own the cursor.
    */
   session?: number | undefined
-  /** For servers with a bucket: the last point of the read whose events the caller commits. */
+  /**
+   * For servers with a bucket: the last point in the log's history that the read of the committed events has reported.
+   */
   point?: string | undefined
 }
 

@@ -65,7 +65,7 @@ export interface CursorTransport extends CursorWrites {
   assertOpen?(): void
   /** Delays the appends of this process until the call has ended. */
   beforeAppends?<Result>(call: Promise<Result>): Promise<Result>
-  /** The last point of the latest read, if its server sends points. */
+  /** The last point in the log's history that the latest read has reported, if its server sends points. */
   point?(): string | undefined
   /** Each iteration calls `begin`, and reads the events after the one that it returns. */
   read(begin: () => Promise<EventReference>, options: CursorReadBounds): EventReader
@@ -73,20 +73,25 @@ export interface CursorTransport extends CursorWrites {
   position(consistency: Consistency): Promise<CursorPosition | undefined>
   /** Whether the cursor has no position, although its name has one in other topics that overlap with its own. */
   startsAnew?(): Promise<boolean>
-  /** See `WatchedCursor.missedTo`. */
+  /** The id of the last event that a trim has removed before the cursor had handled it, or 0n. */
   missedTo(): Promise<bigint>
 }
 
 /**
- * A cursor of a log in another process; see `CursorApi`. It checks arguments, keeps the session and
- * orders commits. A transport does the rest.
+ * A cursor of a log in another process, such as a server or PostgreSQL; see `CursorApi`. It checks arguments, keeps the
+ * session and orders commits. A transport does the rest.
+ *
+ * A *session* is a fencing token: the log hands out a new one to whoever takes over the cursor, and refuses commits
+ * with an earlier one.
  */
 export class CursorShell implements CursorApi {
   readonly topic: string
   readonly consumer: string
   readonly #transport: CursorTransport
+  /** Stores the option `hold` in the background, unless a write of this cursor carries it first (`leaveTo`). */
   readonly #holds: DeclaredHolds | undefined
   readonly #positions: CursorPositions
+  /** The log that has made this cursor. Undefined for a cursor that only forwards calls. */
   readonly #owner: CursorOwner | undefined
   readonly #fence: ReadFence = new ReadFence(this, (from) => this.#positions.readTwo(from))
   readonly #hasQuery: boolean
@@ -96,7 +101,7 @@ export class CursorShell implements CursorApi {
    * Resolves when the next change can be sent; undefined if it can be sent now. So changes go out in the order of their
    * calls, and the object ends up with the session of the last one.
    */
-  #turn: Promise<void> | undefined
+  #lock: Promise<void> | undefined
 
   /** The caller refuses unknown options, because only servers accept `session`. */
   constructor(
@@ -143,7 +148,7 @@ export class CursorShell implements CursorApi {
   async #takeOver(from: Position | undefined, signal?: AbortSignalLike): Promise<EventReference> {
     this.#holds?.leaveTo(this)
     if (signal?.aborted) throw abortedError(signal)
-    const begun = this.#inTurn(async () => {
+    const begun = this.#withLock(async () => {
       const { session, ...event } = await this.#transport.begin(from, signal)
       this.#session = session
       return event
@@ -181,7 +186,7 @@ export class CursorShell implements CursorApi {
     return (await this.#transport.startsAnew?.()) === true
   }
 
-  /** See `WatchedCursor.missedTo`. */
+  /** See `CursorTransport.missedTo`. */
   missedTo(): Promise<bigint> {
     return this.#transport.missedTo()
   }
@@ -199,20 +204,20 @@ export class CursorShell implements CursorApi {
     this.#fence.checkCommit(copy, event)
     // A log need not look up an event that it has returned itself.
     const reference = event instanceof LogEvent ? event : copy
-    // Another read may have begun when the turn comes.
+    // Another read may begin while this commit waits for the lock.
     const point = this.#transport.point?.()
-    const before = this.#turn
-    const endTurn = this.#takeTurn()
+    const before = this.#lock
+    const unlock = this.#takeLock()
     try {
       if (before !== undefined) await before
       const ownSession = this.#session
       const commit = this.#transport.commit(reference, ownSession, point)
       // Later commits always wait for one that takes over the cursor: they need its session.
-      if (ownSession !== undefined && this.#transport.keepsOrder) endTurn()
+      if (ownSession !== undefined && this.#transport.keepsOrder) unlock()
       const session = await commit
       if (ownSession === undefined) this.#session = session
     } finally {
-      endTurn()
+      unlock()
     }
   }
 
@@ -227,9 +232,9 @@ export class CursorShell implements CursorApi {
     const move: Promise<EventReference | undefined> =
       this.#hasQuery || typeof target === 'number' || isDate(target)
         ? this.#takeOver(target)
-        : this.#inTurn(async () => void (this.#session = await this.#transport.seek(target)))
-    const [place] = await Promise.all([move, this.#fence.noteMove(target, move)])
-    await this.#positions.noteMove(target, place)
+        : this.#withLock(async () => void (this.#session = await this.#transport.seek(target)))
+    const [reached] = await Promise.all([move, this.#fence.noteMove(target, move)])
+    await this.#positions.noteMove(target, reached)
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
@@ -250,7 +255,7 @@ export class CursorShell implements CursorApi {
     this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     const remove = (): Promise<void> => this.#transport.delete()
-    const deletion = this.#inTurn(() => {
+    const deletion = this.#withLock(() => {
       this.#session = undefined
       // A hold that is on its way would create the cursor again.
       return this.#holds?.after(remove) ?? remove()
@@ -259,23 +264,23 @@ export class CursorShell implements CursorApi {
     await deletion
   }
 
-  async #inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
-    const before = this.#turn
-    const endTurn = this.#takeTurn()
+  async #withLock<Result>(change: () => Promise<Result>): Promise<Result> {
+    const before = this.#lock
+    const unlock = this.#takeLock()
     try {
       if (before !== undefined) await before
       return await change()
     } finally {
-      endTurn()
+      unlock()
     }
   }
 
   /** Makes later changes wait until the returned function is called. */
-  #takeTurn(): () => void {
-    const { promise: turn, resolve: end } = Promise.withResolvers<void>()
-    this.#turn = turn
+  #takeLock(): () => void {
+    const { promise: lock, resolve: end } = Promise.withResolvers<void>()
+    this.#lock = lock
     return () => {
-      if (this.#turn === turn) this.#turn = undefined
+      if (this.#lock === lock) this.#lock = undefined
       end()
     }
   }

@@ -1,7 +1,7 @@
 /**
  * `log.consumer` and `log.cursor` return at once, but their option `hold` must protect events although nobody reads yet.
- * So the log stores the hold in the background, and its calls that depend on holds wait for that. A bounded hold comes
- * only with the first worker or the first write.
+ * So the log stores the hold in the background, and its calls that depend on holds wait for that. `hold: 'bounded'` is
+ * stored only with the first worker or the first write.
  */
 import type { ConsumerOptions } from '../api/consumer-api.js'
 import type { ReadTopics } from '../api/read-api.js'
@@ -56,7 +56,9 @@ export class DeclaredHolds {
     void Promise.resolve().then(() => this.flush())
   }
 
-  /** Call this when a cursor begins a write, which has its hold too. */
+  /**
+   * Leaves it to the cursor to store its hold. Call this when the cursor begins a write, because that carries the hold.
+   */
   leaveTo(cursor: Holder): void {
     this.#cursors.delete(cursor)
   }

@@ -1,4 +1,7 @@
-/** A query as a cursor stores it. A tag may name a person, and no redaction reaches a cursor, so it has only hashes of tags. */
+/**
+ * A query as a cursor stores it. A tag may name a person, and no redaction changes a cursor, so it stores only hashes
+ * of tags.
+ */
 import { EventAttributes } from '../api/event-attributes.js'
 import type { LogEvent } from '../api/log-event.js'
 import { queryOfText, textOfQuery } from '../arguments/event-match.js'
@@ -53,8 +56,8 @@ export class HashedQuery {
     return this.#items.every(({ types, tags }) =>
       (types ?? [undefined]).every((type) => {
         const hashes = tags.map(({ text }) => text)
-        const least = new EventAttributes(type?.text, hashes, undefined)
-        return others.some((other) => other.matches(least))
+        const minimalEvent = new EventAttributes(type?.text, hashes, undefined)
+        return others.some((other) => other.matches(minimalEvent))
       }),
     )
   }

@@ -24,7 +24,7 @@ export function checkCursorHold(hold: unknown): void {
   throw new ArgumentError(`'hold' must be true, false or 'bounded'; got ${describeValue(hold)}`)
 }
 
-/** A bounded hold never replaces one without bounds. */
+/** The stored hold after a call with this option. A bounded hold never replaces one without bounds. */
 export function changedHold({ hold, boundedHold }: StoredHold, wanted: WantedHold): StoredHold {
   if (wanted === undefined) return { hold, boundedHold }
   if (wanted === 'bounded' && !hold) return { hold, boundedHold: true }

@@ -1,7 +1,7 @@
 /**
- * Tells a journal of workflows from a topic whose cursors only have the same names. The first worker appends a bare
- * `Created` before it creates any cursor, and a sweep appends a `Swept` that its trim keeps. So a journal always has one
- * of them. `is_journal` in managed-cursors.sql has the same rule.
+ * Tells a workflow journal from an ordinary topic whose cursors happen to have the same names as a journal's. The first
+ * worker appends a bare `Created` event before it creates any cursor, and a sweep appends a `Swept` event that its trim
+ * keeps. So a journal always has one of them. `is_journal` in managed-cursors.sql has the same rule.
  */
 import type { EventQuery } from '../api/read-api.js'
 

@@ -1,6 +1,10 @@
 /**
- * The cursors that a projection or the workers of a journal move by themselves. A change by hand would destroy runs, or
- * only seem to work. The command line, the console and the server ask here before they change a cursor.
+ * Protects the cursors that a projection or the workers of a workflow journal move by themselves. A change by hand
+ * would destroy runs, or only seem to work. The command line, the console and the server ask here before they change a
+ * cursor.
+ *
+ * A journal has three kinds of cursors. Its *keepers* hold its events against trims, its consumers execute and sweep
+ * the runs, and a *router* passes the events of another topic to the runs.
  */
 import type { CursorDescription, CursorOptions } from '../api/cursor-api.js'
 import type { ProjectionDescription } from '../api/projection-api.js'
@@ -34,11 +38,11 @@ export interface CursorManager {
   readonly advice: string
 }
 
-const routerEnd = '-router'
+const routerSuffix = '-router'
 
 /** The journal that a router with this name would serve. */
 export function journalOfRouter(consumer: string): string | undefined {
-  return (consumer.endsWith(routerEnd) && consumer.slice(0, -routerEnd.length)) || undefined
+  return (consumer.endsWith(routerSuffix) && consumer.slice(0, -routerSuffix.length)) || undefined
 }
 
 /** False if the name alone shows that nothing manages the cursor. */
@@ -136,8 +140,9 @@ async function journalOf(
   const isKeeper = journalKeepers.includes(consumer)
   if (!isRouter && !isKeeper && !journalConsumers.includes(consumer)) return undefined
   const journal = routed ?? topic
-  if (!(await isJournal(log, journal).catch(unlessHidden))) return undefined
-  if (isRouter && !(await hasHold(log, topic, consumer).catch(unlessHidden))) return undefined
+  if (!(await isJournal(log, journal).catch(falseIfInaccessible))) return undefined
+  if (isRouter && !(await hasHold(log, topic, consumer).catch(falseIfInaccessible)))
+    return undefined
   const runs = `the runs in '${journal}'`
   const toEnd = 'To end a run, cancel it.'
   if (isKeeper) {
@@ -168,8 +173,11 @@ async function hasHold(log: CursorCatalog, topic: string, consumer: string): Pro
   return all.some((one) => one.topic === topic && one.consumer === consumer && one.hold)
 }
 
-/** The name of another consumer may end like that of a router, and begin with anything. */
-function unlessHidden(error: unknown): false {
+/**
+ * An ordinary consumer's name may end in '-router' too. What precedes that may be no valid topic, or one that the
+ * caller may not see.
+ */
+function falseIfInaccessible(error: unknown): false {
   if (isGoetheError(error, 'GOETHE_FORBIDDEN') || error instanceof ArgumentError) return false
   throw error
 }

@@ -1,15 +1,15 @@
 /**
  * Stops a cursor before it skips events that a trim has removed, and reports damage if no trim explains a gap.
  *
- * Only the trim can tell which of its events a query has wanted. So it stores with each cursor the id of the last event
- * that it has taken from it, `missedTo`. The log refuses to begin a read while the position is before that id. A move
- * accepts the loss. So does a commit of that event, which comes from a reader that had got it before the trim.
+ * Only the trim can tell which of its events a query has wanted. So it stores `missedTo` with each cursor: the id of
+ * the last removed event that the cursor had not handled. The log refuses to begin a read while the position is before
+ * that id. A move accepts the loss. So does a commit of that event, by a reader that had got it before the trim.
  *
  * A read that has begun checks each batch here. Sequences have no gaps, so a reader of one topic without a query sees
  * a loss in its next event, at no cost. Any other reader asks the log after it has fetched the batch. If a trim has
  * taken an event that the program has not got, it stops: nothing tells whether the batch is from before that trim.
  *
- * No next event shows a trim that has left none. So every read also asks when it runs out of events.
+ * If a trim has removed all remaining events, no next event shows the gap. So every read also asks at its end.
  */
 import type { BasicLogApi } from '../api/api.js'
 import type { CursorApi, EventReference } from '../api/cursor-api.js'
@@ -28,7 +28,9 @@ export type GapWatch = (
 ) => Promise<Gap | undefined> | undefined
 
 export interface Fetch {
-  /** See `Reader`. */
+  /**
+   * True if the log's check at the start of the read also holds for these events, so that nobody needs to ask it again.
+   */
   readonly isCovered: boolean
   /** True if the log has had no further event for the read. */
   readonly isLast: boolean
@@ -41,7 +43,7 @@ export interface Gap {
 }
 
 export interface WatchedCursor extends CursorApi {
-  /** The id of the last event that a trim has taken from the cursor, or 0n if the position has reached it. */
+  /** The id of the last unhandled event that a trim has removed, or 0n if the position has reached it. */
   missedTo(): Promise<bigint>
 }
 
@@ -88,10 +90,7 @@ async function explainGap(
   // A new cursor begins with the first event that is left, unless a trim has come since its read began.
   const isNew =
     before.sequence === 0 &&
-    (await answerOf(
-      read,
-      async () => !(await cursor.position()) && (await cursor.missedTo()) === 0n,
-    ))
+    (await askLog(read, async () => !(await cursor.position()) && (await cursor.missedTo()) === 0n))
   const first = isNew ? events[0]!.sequence : before.sequence + 1
   const intactCount = events.findIndex(({ sequence }, index) => sequence !== first + index)
   if (intactCount < 0) return undefined
@@ -113,12 +112,12 @@ function watchTrims(read: WatchedRead): GapWatch {
 
 async function lossAfter(read: WatchedRead, id: bigint): Promise<Gap | undefined> {
   const { cursor } = read
-  if ((await answerOf(read, () => cursor.missedTo())) <= id) return undefined
+  if ((await askLog(read, () => cursor.missedTo())) <= id) return undefined
   return { error: missedEventsError(cursor), intactCount: 0 }
 }
 
 /** A read never goes on without its check. A live read outlasts an outage, so it repeats the check. */
-async function answerOf<Answer>(read: WatchedRead, ask: () => Promise<Answer>): Promise<Answer> {
+async function askLog<Answer>(read: WatchedRead, ask: () => Promise<Answer>): Promise<Answer> {
   for (;;) {
     try {
       return await ask()

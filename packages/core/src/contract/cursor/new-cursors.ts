@@ -89,7 +89,7 @@ function changedTopicsError({ topic, consumer }: CursorName, earlier: CursorDesc
   )
 }
 
-/** The text names only the cursor's own topics, because its caller may have no right to know of others. */
+/** The text names only the cursor's own topics, because its caller may have no permission to know of others. */
 function startsAnewWarning({ topic, consumer }: CursorName): string {
   return (
     `The cursor '${consumer}' of ${describeTopics(topic)} starts anew, although this name has already ` +

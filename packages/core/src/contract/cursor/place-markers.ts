@@ -1,3 +1,6 @@
+/**
+ * The names of the cursors that Goethe itself creates, for workflow journals, projections and replays of dead letters.
+ */
 import type { CursorDescription } from '../api/cursor-api.js'
 import { replayConsumer } from '../arguments/dead-letter-options.js'
 
@@ -5,8 +8,8 @@ import { replayConsumer } from '../arguments/dead-letter-options.js'
 export const journalKeepers: readonly string[] = ['keeper', 'quiet-keeper']
 
 /**
- * Whether Goethe keeps this cursor only to mark a place. No worker gets the events after it, so they must not count as
- * waiting: an alert on the age of waiting jobs would never end.
+ * Whether Goethe keeps this cursor only to mark a position. No worker gets the events after it, so they must not count
+ * as waiting: an alert on the age of waiting jobs would never end.
  */
 export function onlyMarksPlace({
   consumer,

@@ -1,4 +1,8 @@
-/** Tells which events the spans in the record of a cursor stand for. */
+/**
+ * Tells which events the spans in the record of a cursor stand for. A consumer of several topics stores its work after
+ * its position as *spans*: consecutive ranges of ids, in each of which all its events have the same state. Replayed
+ * dead letters have spans of sequences.
+ */
 import type { LogEvent } from '../api/log-event.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import type { CheckedTopics } from '../arguments/position.js'
@@ -8,13 +12,14 @@ import type { WorkAhead } from '../format/work-ahead.js'
 import { HashedQuery, hashedLabels } from './hashed-query.js'
 import { QueryStarts } from './query-starts.js'
 
-/** The events to which spans refer. */
+/** One list of spans, and how to find its events in the log. */
 export interface Spanned {
   readonly ahead: WorkAhead
   readonly selector: CheckedTopics
   readonly firstId: bigint
-  /** What the spans have of an event: its id or its sequence. */
+  /** The number by which the spans refer to an event: its id or its sequence. */
   placeOf(event: LogEvent): bigint
+  /** False for an event that lies within a span, but is not for this consumer. */
   isOwn(event: LogEvent): boolean
 }
 

@@ -13,9 +13,9 @@ export async function damageBefore(
 ): Promise<GoetheError | undefined> {
   let previous: LogEvent | undefined
   try {
-    const [own, other] = await log.read(topic, { from: id, reverse: true, limit: 2 }).toArray()
-    // A follower may not have the event yet.
-    if (own?.id === id) previous = other
+    const [itself, before] = await log.read(topic, { from: id, reverse: true, limit: 2 }).toArray()
+    // A follower in a cluster may not have the event yet.
+    if (itself?.id === id) previous = before
   } catch (error) {
     // Most gaps come from trims, so a check that fails for another reason must not fail the read.
     return isGoetheError(error, 'GOETHE_CORRUPT') ? error : undefined

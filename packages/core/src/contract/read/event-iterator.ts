@@ -1,3 +1,4 @@
+/** Turns arrays of events into the iterator behind `for await (const event of reader)`, for reads and cursors. */
 import type { LogEvent } from '../api/log-event.js'
 
 /** Arrays of at least one event each. */
@@ -18,6 +19,7 @@ export class EventIterator implements AsyncIterableIterator<LogEvent> {
   readonly #onEnd: () => void
   #events: LogEvent[] = []
   #at = 0
+  /** The fetch of the next array, while it is in flight. Further calls of `next` wait for it. */
   #refill: Promise<unknown> | undefined
 
   constructor(batches: EventBatches, onEnd: () => void) {
@@ -37,8 +39,7 @@ export class EventIterator implements AsyncIterableIterator<LogEvent> {
       this.#batches.rewind?.(this.#events.slice(this.#at))
       this.#events = []
     }
-    const turn = this.#refill === undefined ? this.#take() : this.#refill.then(() => this.next())
-    return turn
+    return this.#refill === undefined ? this.#take() : this.#refill.then(() => this.next())
   }
 
   async return(): Promise<IteratorResult<LogEvent, undefined>> {

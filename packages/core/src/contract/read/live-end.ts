@@ -6,7 +6,7 @@
  */
 import { type Clock, elapsedMsOf } from '../clock.js'
 
-/** How far a log has come. */
+/** The high-water mark of a log, as an id and as a time. */
 export interface LogReach {
   /** The last id that readers see. */
   readonly lastId: bigint
@@ -23,15 +23,15 @@ export class LiveEnd {
   readonly #to: bigint
   readonly #clock: Clock
   readonly #elapsedMs: () => number
-  readonly #findReach: () => Promise<LogReach>
+  readonly #findHighWater: () => Promise<LogReach>
   #checkAtMs: number
   #isReached = false
 
-  constructor(to: bigint, clock: Clock, findReach: () => Promise<LogReach>) {
+  constructor(to: bigint, clock: Clock, findHighWater: () => Promise<LogReach>) {
     this.#to = to
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
-    this.#findReach = findReach
+    this.#findHighWater = findHighWater
     this.#checkAtMs = this.#nextCheckMs()
   }
 
@@ -53,9 +53,9 @@ export class LiveEnd {
       this.#checkAtMs = this.#nextCheckMs()
       const isEarly = this.#clock.now() < this.#to
       // A live read outlasts an outage, and its own wait reports a log that has failed.
-      const reach = isEarly ? undefined : await this.#findReach().catch(() => undefined)
+      const highWater = isEarly ? undefined : await this.#findHighWater().catch(() => undefined)
       if (isStopped) return
-      if (reach !== undefined) this.#note(reach)
+      if (highWater !== undefined) this.#note(highWater)
       if (this.#isReached) onReached()
       else plan()
     }

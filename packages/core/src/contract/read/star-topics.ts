@@ -1,7 +1,10 @@
 /**
+ * Catches topic names in which a program has used '*' as a wildcard.
+ *
  * The command line and the grants take 'order-*' for a prefix. The API takes it for one topic, so a call would find and
- * change nothing. It therefore rejects if no topic has that name, but some topic fits it as a pattern. If all its names end
- * with '*', a call that would wait or change something rejects in an empty log too. A list of one name is not checked.
+ * change nothing. The call therefore rejects if no topic has that name, but some topic fits it as a pattern. If all its
+ * names end with '*', a call that would wait or change something rejects in an empty log too. A list of one name is not
+ * checked.
  *
  * The log or client that the program calls makes the check. A list of one topic does not survive the wire, so a server
  * passes the topics of reads, cursors and holds through `literally`. So does all code that knows that it has a name.
@@ -21,7 +24,9 @@ export interface StarLog {
   topics(options: { prefix: string; limit: number }): Promise<string[]>
 }
 
-/** What else a call can take: a prefix or a list, only a prefix, or only a name. */
+/**
+ * What a call accepts beside a name, for the advice in the error: a prefix or a list, only a prefix, or nothing else.
+ */
 type Accepted = 'lists' | 'prefixes' | 'names'
 
 /** So many topics with the pattern's beginning are compared with it. */
@@ -80,7 +85,10 @@ export function isStarTopic(topics: ReadTopics): boolean {
   return isPattern(withoutList(topics))
 }
 
-/** `read` gets the name, also from a list, so that sequences remain valid positions. */
+/**
+ * Returns a reader whose results wait for the check. `read` gets a list of one topic as a bare name, so that sequences
+ * remain valid positions.
+ */
 export function readStarTopic<Reader extends EventReader<unknown>>(
   log: StarLog,
   topics: ReadTopics,

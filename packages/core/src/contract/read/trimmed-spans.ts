@@ -1,4 +1,7 @@
-/** Remembers what trims have removed during one iteration of a read; see read-gaps.ts. */
+/**
+ * Remembers which ids trims have removed during one iteration of a read, so that the read can reject where it would
+ * skip them. At its limit of spans for a topic, it extends the last one.
+ */
 import { trimmedSpansMax } from '../tuning.js'
 
 /** A topic has lost all its events from one id through another. */

@@ -19,7 +19,7 @@ import { type StarLog, checkLookUp } from './star-topics.js'
  */
 const smallPagesMax = 8
 
-/** `pageOf` is as in `selectedTopicPage`. */
+/** `pageOf` returns every name with the prefix, also those of dead letters. */
 export async function wholeTopicList(
   log: StarLog,
   options: TopicsOptions | undefined,
