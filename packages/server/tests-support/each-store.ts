@@ -5,16 +5,20 @@ import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { type LimitedServer, startLimitedServer } from './limited-server.js'
 import { type TestServer, type TestServerOptions, startTestServer } from './test-server.js'
 
-/** Each server that it starts has a new log. */
 export interface TestStore {
   readonly isPostgres: boolean
+  /** These two start a server with a new log. */
   startTestServer(options?: TestServerOptions): Promise<TestServer>
   startLimitedServer(options?: TestServerOptions): Promise<LimitedServer>
+  /** Starts a server on the log of one that has stopped. */
+  startNextServer(stopped: TestServer): Promise<TestServer>
 }
+
+const startNextServer = ({ flags }: TestServer): Promise<TestServer> => startTestServer({ flags })
 
 export function onEachStore(declareTests: (store: TestStore) => void): void {
   describe('on a directory', () => {
-    declareTests({ isPostgres: false, startTestServer, startLimitedServer })
+    declareTests({ isPostgres: false, startTestServer, startLimitedServer, startNextServer })
   })
 
   describe.skipIf(!hasPostgres)('on PostgreSQL', () => {
@@ -33,6 +37,7 @@ export function onEachStore(declareTests: (store: TestStore) => void): void {
       isPostgres: true,
       startTestServer: async (options) => startTestServer(await inDatabase(options)),
       startLimitedServer: async (options) => startLimitedServer(await inDatabase(options)),
+      startNextServer,
     })
   })
 }

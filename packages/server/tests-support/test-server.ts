@@ -8,6 +8,8 @@ export interface TestServer extends AsyncDisposable {
   readonly server: Server
   readonly folder: TempFolder
   readonly url: string
+  /** Its settings, by the names of their flags. */
+  readonly flags: Record<string, unknown>
   /** The lines of the server's log. */
   readonly lines: Record<string, unknown>[]
   get(path: string, headers?: Record<string, string>): Promise<Answer>
@@ -33,18 +35,13 @@ export interface TestServerOptions extends ServerDependencies {
 }
 
 export async function startTestServer({
-  flags = {},
+  flags: given = {},
   ...dependencies
 }: TestServerOptions = {}): Promise<TestServer> {
   const folder = await tempFolder()
   const lines: Record<string, unknown>[] = []
-  const config = defaultConfig({
-    data: folder.path,
-    durability: 'os',
-    'grpc-port': 0,
-    'http-port': 0,
-    ...flags,
-  })
+  const flags = { data: folder.path, durability: 'os', 'grpc-port': 0, 'http-port': 0, ...given }
+  const config = defaultConfig(flags)
   const write = (line: string): void => {
     lines.push(JSON.parse(line) as Record<string, unknown>)
   }
@@ -60,6 +57,7 @@ export async function startTestServer({
     server,
     folder,
     url,
+    flags,
     lines,
     get: (path, headers = {}) => ask(path, { headers }),
     send: (method, path, body, headers = {}) => {

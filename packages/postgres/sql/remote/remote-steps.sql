@@ -67,13 +67,15 @@ end $$;
 -- `consume`, each with its { number }, and with { isLost } if the program has not asked for it.
 --
 -- { actions } has the program's own by their numbers. The program has begun the deliveries up to
--- { begunTo } and those of a 'check', and has never got those after `received`.
+-- { begunTo } and those of a 'check'. It has never got those after `received`, which go back to the
+-- consumer, or those after { resendAfter }, which it is about to get.
 create function goethe.remote_settlements(
   c goethe.cursors, w goethe.remote_workers, request jsonb, received bigint
 ) returns jsonb language plpgsql stable as $$
 declare
   actions jsonb := request->'actions';
   begun_to bigint := request->>'begunTo';
+  resend_after bigint := request->>'resendAfter';
   extension jsonb := jsonb_build_object('action', 'extend', 'delay_ms', request->'timeoutMs');
   now bigint := goethe.time_of(c, request);
 begin
@@ -89,6 +91,7 @@ begin
         select case
           when actions->(r.number::text)->>'action' <> 'check' then actions->(r.number::text)
           when r.number > received then '{"action": "return", "isLost": true}'
+          when r.is_begun and r.number > resend_after then extension
           when not r.is_begun and (r.number <= begun_to or jsonb_exists(actions, r.number::text))
             then extension
         end as action) decided
@@ -200,9 +203,13 @@ end $$;
 -- { holder }. An earlier holder can only settle deliveries. The time of the cursor is at least
 -- { earliest }, and new deliveries get numbers above { usedTo }.
 --
+-- If the worker has deliveries with numbers above { resendAfter }, the step leases nothing. It
+-- repeats the events of the earliest step that has leased one of them, so that its response is no
+-- larger than that step's. { resentTo } is then the last number of these events.
+--
 -- Answers { fenced }, or { overdue } if the caller must end those first. Otherwise it answers as
 -- `consume` does, and with the facts of `describe_open` and
--- { time, isHolder, lastNumber, hadRoom, applied, expired }.
+-- { time, isHolder, lastNumber, resentTo, hadRoom, applied, expired }.
 create function goethe.remote_step(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare
@@ -219,6 +226,8 @@ declare
   freed int;
   -- The events that an earlier attempt of this step has leased.
   repeated bigint[];
+  resent_lease text;
+  resent_to bigint;
   applied bigint[];
   remaining record;
   answer jsonb := '{}';
@@ -232,7 +241,7 @@ begin
     -- The program hears of this when it asks for events. Its next request then begins a new worker.
     if (request->>'wanted')::int > 0 or jsonb_exists(request, 'leaves') then
       update goethe.remote_workers
-      set has_left = true
+      set has_left = true, open_from = last_number + 1
       where id = w.id;
     end if;
     return jsonb_build_object('fenced', case when c.number is null then 'deleted' else 'taken' end);
@@ -265,13 +274,23 @@ begin
   then
     w.holder := request->>'holder';
     w.turn := coalesce((claim->>'turn')::numeric, w.turn);
-    received := claim->>'received';
+    if not jsonb_exists(request, 'resendAfter') then received := claim->>'received'; end if;
   end if;
   is_holder := not w.has_left and coalesce(w.holder = request->>'holder', true);
   if jsonb_exists(request, 'leaves') then
     if not is_holder then return '{"fenced": "forgotten"}'; end if;
     w.has_left := true;
     received := request->>'leaves';
+  end if;
+
+  if is_holder and jsonb_exists(request, 'resendAfter') then
+    select r.lease, max(r.number) into resent_lease, resent_to
+    from goethe.open_rows(w) r
+    where r.number > (request->>'resendAfter')::bigint
+    group by r.lease
+    order by 2
+    limit 1;
+    if found then request := request || jsonb_build_object('lease', resent_lease); end if;
   end if;
 
   settlements := goethe.remote_settlements(c, w, request, received);
@@ -319,6 +338,7 @@ begin
     'time', goethe.time_of(c, request)::text,
     'isHolder', is_holder,
     'lastNumber', w.last_number,
+    'resentTo', resent_to,
     'hadRoom', room + freed > 0,
     'applied', applied,
     'expired', goethe.expired_numbers(w, request, applied));

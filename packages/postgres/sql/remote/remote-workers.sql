@@ -46,7 +46,8 @@ create function goethe.has_program_left(program text) returns boolean language s
 $$;
 
 -- Finds a worker by its { id }, or by its { instance } and { program }. Answers
--- { id, instance, definition, team, lastNumber, hasProgramLeft }.
+-- { id, instance, definition, team, lastNumber, hasEnded, hasProgramLeft }. A worker has ended if
+-- it has left and keeps no delivery.
 create function goethe.find_remote_worker(request jsonb) returns jsonb
 language plpgsql stable with fixed plans as $$
 declare
@@ -67,6 +68,7 @@ begin
     'definition', w.definition,
     'team', w.team,
     'lastNumber', w.last_number,
+    'hasEnded', case when w.has_left then not exists (select from goethe.open_rows(w)) end,
     'hasProgramLeft', goethe.has_program_left(request->>'program'));
 end $$;
 
@@ -94,6 +96,16 @@ begin
     goethe.incarnation())
   on conflict do nothing;
   return goethe.find_remote_worker(request);
+end $$;
+
+-- Replaces the { definition } of the worker with this { id }. Answers as `find_remote_worker` does.
+create function goethe.redefine_remote_worker(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
+begin
+  update goethe.remote_workers
+  set definition = request->>'definition'
+  where id = (request->>'id')::uuid;
+  return goethe.find_remote_worker(jsonb_build_object('id', request->'id'));
 end $$;
 
 -- Notes that the { program } leaves, and answers the ids of its workers.

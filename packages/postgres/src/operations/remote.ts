@@ -11,6 +11,7 @@ export interface RemoteOperations {
     request: WorkerNames & { team: number; definition: string }
     answer: FoundWorker
   }
+  redefine_remote_worker: { request: { id: string; definition: string }; answer: FoundWorker }
   dismiss_program: { request: { program: string }; answer: string[] }
   held_deliveries: {
     request: CursorName & { worker: string; numbers?: readonly number[] | undefined }
@@ -49,6 +50,8 @@ export interface FoundWorker {
   readonly definition: string
   readonly team: number
   readonly lastNumber: number
+  /** True if it has left and keeps no delivery. Version 7 of the schema does not say. */
+  readonly hasEnded?: boolean | null
   readonly hasProgramLeft: boolean
 }
 
@@ -71,6 +74,7 @@ export interface Held {
 export interface StepRequest {
   readonly begunTo?: number | undefined
   readonly claim?: StepClaim | undefined
+  readonly resendAfter?: number | undefined
   readonly lease?: string
   readonly wanted?: number
   readonly ahead?: number
@@ -86,7 +90,7 @@ export interface StepRequest {
 
 export interface StepClaim {
   readonly turn?: number | undefined
-  /** The deliveries after this number have not arrived, so they go back. */
+  /** The deliveries after this number have not arrived. They go back, unless the step resends them. */
   readonly received?: number | undefined
   /** Continues a worker that a server has given up. */
   readonly returns?: Flag
@@ -106,6 +110,8 @@ export interface WorkerStanding {
   /** The numbers of the actions whose deliveries have ended without an ack, a nack or a postponement. */
   readonly expired: readonly number[]
   readonly lastNumber: number
+  /** If the step has sent deliveries again, the last of their numbers. Further ones may follow. */
+  readonly resentTo?: number | null
   /** False once the worker has left, or another object has claimed it. */
   readonly isHolder: boolean
   readonly isPaused: boolean

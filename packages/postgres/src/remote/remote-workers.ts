@@ -44,7 +44,8 @@ export class RemoteWorkers {
     const { instance, program } = names
     const found = await this.#database.ask('find_remote_worker', { instance, program })
     if (found.hasProgramLeft && !names.reusesName) return undefined
-    if (found.id !== null) return this.#workerOf(found, options.onWarning)
+    const known = this.#workerOf(found, options.onWarning)
+    if (known !== undefined) return this.#withTellsBegun(known, definition)
     const stop = new Stop()
     // The first attempt to join always runs, so that a request which does not wait can get events.
     const joining = join(this.#consumers.contextOf(topic, consumer, options), names.instance, stop)
@@ -69,12 +70,23 @@ export class RemoteWorkers {
     return workers.filter((worker) => worker !== undefined)
   }
 
+  /** Only a take says whether its program reports what it begins, and another request may have begun the worker. */
+  async #withTellsBegun(worker: RemoteWorker, definition: WorkerDefinition): Promise<RemoteWorker> {
+    const { id, definition: stored } = worker.stored
+    if (stored.tellsBegun || !definition.tellsBegun || this.#database.schemaVersion < 8)
+      return worker
+    const request = { id, definition: textOfDefinition(definition) }
+    const changed = await this.#database.change('redefine_remote_worker', request)
+    return this.#workerOf(changed, definition.options.onWarning) ?? worker
+  }
+
   #workerOf(found: FoundWorker, onWarning: OnWarning = () => undefined): RemoteWorker | undefined {
     const { id, instance, team, lastNumber } = found
     if (id === null) return undefined
     const definition = definitionOf(found.definition)
     const { topic, consumer, options } = definition
     const context = this.#consumers.contextOf(topic, consumer, { ...options, onWarning })
-    return new RemoteWorker(context, { id, instance, team, definition, lastNumber }, this)
+    const hasEnded = found.hasEnded === true
+    return new RemoteWorker(context, { id, instance, team, definition, lastNumber, hasEnded }, this)
   }
 }

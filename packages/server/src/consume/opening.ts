@@ -24,6 +24,16 @@ export function openingOf(worker: {
   return { topic: worker.topic, consumer: worker.consumer, deadLetter, limit }
 }
 
+/** A stream continues an instance only if it opens it for the same. */
+export function isSameOpening(one: Opening, other: Opening): boolean {
+  return (
+    one.topic === other.topic &&
+    one.consumer === other.consumer &&
+    one.deadLetter === other.deadLetter &&
+    one.limit?.name === other.limit?.name
+  )
+}
+
 /** Whether the caller still has the rights that the instance needs. */
 export function mayContinue({ topic, deadLetter, limit }: Opening, { grants }: Identity): boolean {
   if (limit !== undefined && !allows(grants, 'consume', limit.name)) return false

@@ -1,6 +1,6 @@
 /** Keeps the consumer instances whose programs are connected or may still come back. */
 import { randomUUID } from 'node:crypto'
-import type { Opening } from '../consume/opening.js'
+import { type Opening, isSameOpening } from '../consume/opening.js'
 import type { WorkerRegistry } from '../consume/worker-registry.js'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
@@ -20,7 +20,7 @@ export class StreamedConsumers {
    */
   find(instance: string, opening: Opening, caller: Identity): StreamedConsumer | undefined {
     const known = this.#registry.find(instance, caller)
-    if (known === undefined || !isSame(known.opening, opening)) return undefined
+    if (known === undefined || !isSameOpening(known.opening, opening)) return undefined
     return known.worker instanceof StreamedConsumer ? known.worker : undefined
   }
 
@@ -48,13 +48,4 @@ export class StreamedConsumers {
     for (const consumer of ending) consumer.interrupt()
     await Promise.all(ending.map((consumer) => this.remove(consumer)))
   }
-}
-
-function isSame(one: Opening, other: Opening): boolean {
-  return (
-    one.topic === other.topic &&
-    one.consumer === other.consumer &&
-    one.deadLetter === other.deadLetter &&
-    one.limit?.name === other.limit?.name
-  )
 }

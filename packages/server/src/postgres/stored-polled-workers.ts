@@ -12,7 +12,7 @@ import type {
   Take,
   TakenEvents,
 } from '../served-workers.js'
-import { isOwnedBy, remoteAction } from './stored-workers.js'
+import { isOwnedBy, isStreamed, remoteAction } from './stored-workers.js'
 import { WaitingWorkers } from './waiting-workers.js'
 
 const nothing = { wanted: 0, ahead: 0 }
@@ -62,7 +62,7 @@ export class StoredPolledWorkers implements PolledWorkers {
   act(caller: Identity, tokens: readonly string[], action: DeliveryAction): Promise<string[]> {
     return actOnTokens(tokens, async (id, numbers) => {
       const worker = await this.#workers.find(id)
-      if (worker === undefined || !isOwnedBy(worker, caller)) return numbers
+      if (worker === undefined || isStreamed(worker) || !isOwnedBy(worker, caller)) return numbers
       try {
         return (await worker.step(stepOf(numbers, action))).expired
       } catch (error) {
@@ -101,7 +101,7 @@ export class StoredPolledWorkers implements PolledWorkers {
       wanted,
       ahead: max - wanted,
       asksOnce: turn === undefined,
-      beginsOne: mayPrefetch,
+      beginsOne: mayPrefetch && !take.startsAll,
     }
     const received = numberIn(take.received, worker)
     const claim = isShared || (turn ?? received) === undefined ? undefined : { turn, received }

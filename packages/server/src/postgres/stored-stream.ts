@@ -3,14 +3,15 @@
  * at any server, and keeps its deliveries.
  */
 import { randomUUID } from 'node:crypto'
-import { type Clock, GoetheError } from '@goethe/core'
+import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 import { workerReturnMs } from '@goethe/core/engine'
-import { setSilenceTimer } from '@goethe/core/internal'
+import { deliveryEndedError, setSilenceTimer } from '@goethe/core/internal'
 import type { RemoteWorker, RemoteWorkers, Step } from '@goethe/postgres/served'
 import type { ConsumeCommand, ConsumeReport } from '@goethe/protocol'
 import { assertCommandSize, commandNumbersMax } from '../consume/command-size.js'
+import { isSameOpening, openingOf } from '../consume/opening.js'
 import type { WorkerStream } from '../served-workers.js'
-import { isOwnedBy } from './stored-workers.js'
+import { isOwnedBy, isStreamed } from './stored-workers.js'
 import { StreamLedger } from './stream-ledger.js'
 
 export async function serveStoredStream(
@@ -29,6 +30,7 @@ export async function serveStoredStream(
   const { topic, consumer, tellsBegun } = open
   await tell(stream, {
     instance: id,
+    settlements: known === undefined && open.instance !== '' ? refusalsOf(stream.first) : [],
     countsBegun: tellsBegun,
     selects: open.match.length > 0 || open.orderBy !== '',
     knowsPermanent: true,
@@ -48,11 +50,21 @@ export async function serveStoredStream(
 }
 
 function continues({ caller, open }: WorkerStream, worker: RemoteWorker): boolean {
-  const { id, instance, definition, lastNumber } = worker.stored
-  const isSame =
-    id === instance && definition.topic === open.topic && definition.consumer === open.consumer
+  const { definition, lastNumber, hasEnded } = worker.stored
+  if (hasEnded || !isStreamed(worker)) return false
+  const isSame = isSameOpening(openingOf(definition), open)
   // A restored database would give other events the numbers that the program has.
   return isSame && isOwnedBy(worker, caller) && open.received <= lastNumber
+}
+
+/** Answers what a program has repeated for an instance that has ended. */
+function refusalsOf({
+  acks,
+  nacks,
+  extends: extensions,
+}: ConsumeCommand): ConsumeReport['settlements'] {
+  const numbers = [...new Set([...extensions, ...acks, ...nacks.map(({ number }) => number)])]
+  return numbers.length === 0 ? [] : [{ numbers, error: deliveryEndedError() }]
 }
 
 /** The reading of the commands notices a broken stream. */
@@ -76,11 +88,10 @@ class StoredStream {
 
   constructor(stream: WorkerStream, clock: Clock, isContinued: boolean) {
     const { open, first } = stream
-    const received = isContinued ? Number(open.received) : 0
     this.#stream = stream
     this.#clock = clock
-    this.#ledger = new StreamLedger(open, received)
-    this.#claim = { received, returns: true }
+    this.#ledger = new StreamLedger(open, isContinued)
+    this.#claim = { received: isContinued ? Number(open.received) : 0, returns: true }
     // The numbers of an earlier worker mean nothing to a new one.
     const { credit, ping } = first
     this.#add(
@@ -99,16 +110,26 @@ class StoredStream {
   /** There is no worker if the stream has ended before it could join its consumer. */
   async run(worker: RemoteWorker | undefined): Promise<void> {
     if (worker !== undefined) {
-      while (!this.ended.aborted || this.#ledger.isDue) {
-        await this.#step(worker)
-        await this.#rest(worker)
-      }
+      await this.#serve(worker)
       const hasLeft =
         this.#leavesAt !== undefined || (!this.#stream.open.tellsEnd && this.#failure === undefined)
       if (hasLeft) await worker.leave(Math.min(this.#leavesAt ?? Infinity, this.#ledger.begunTo))
       else this.#awaitReturn(worker)
     }
     if (this.#failure !== undefined) throw this.#failure
+  }
+
+  async #serve(worker: RemoteWorker): Promise<void> {
+    try {
+      while (!this.ended.aborted || this.#ledger.isDue) {
+        await this.#step(worker)
+        await this.#rest(worker)
+      }
+    } catch (error) {
+      // The program's next stream must get a new instance, which can take the cursor again.
+      if (isGoetheError(error, 'GOETHE_FENCED')) await worker.leave(0).catch(() => undefined)
+      throw error
+    }
   }
 
   async #read(): Promise<void> {

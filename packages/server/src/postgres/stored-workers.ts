@@ -10,6 +10,11 @@ export function isOwnedBy({ stored: { definition } }: RemoteWorker, caller: Iden
   return definition.owner === caller.name && mayContinue(openingOf(definition), caller)
 }
 
+/** Whether the worker belongs to a gRPC stream. Only over HTTP does the instance differ from the worker's id. */
+export function isStreamed({ stored: { id, instance } }: RemoteWorker): boolean {
+  return id === instance
+}
+
 /** Also cuts an error and its stack to the lengths that the log stores. */
 export function remoteAction({
   action,

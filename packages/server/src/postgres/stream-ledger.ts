@@ -18,21 +18,25 @@ export class StreamLedger {
   /** The program waits for all deliveries up to this number. */
   #awaitedTo = 0
   #lastSent: number
+  /** True while the worker may have deliveries from an earlier stream that the program has not got. */
+  #resends: boolean
   /** The last delivery whose attempt the log counts only when it hears of its begin. */
   #lastAhead: number
   /** The last delivery for whose count the program may wait, and the last one that this stream has confirmed. */
   #lastToCount: number
   #countedTo = 0
   /**
-   * The numbers that an earlier stream has used up without reaching the program. The program counts without them until it
-   * has got a later one.
+   * The numbers of deliveries that an earlier stream has sent, and that have ended without reaching the program. The program
+   * counts without them until it has got a later one.
    */
   #gap = { size: 0, end: 0 }
   #held: readonly number[] = []
 
-  /** The program has `received` the deliveries up to this number on earlier streams. */
-  constructor(open: messages.ConsumeOpen, received: number) {
+  /** With `isContinued`, the worker has had earlier streams. */
+  constructor(open: messages.ConsumeOpen, isContinued: boolean) {
+    const received = isContinued ? Number(open.received) : 0
     this.#open = open
+    this.#resends = isContinued
     this.#lastSent = this.#lastAhead = this.#lastToCount = received
     if (!open.tellsBegun) this.begunTo = received
   }
@@ -77,14 +81,13 @@ export class StreamLedger {
     const actions = this.#actions
     this.#actions = new Map()
     this.isDue = false
-    return { actions, begunTo: this.begunTo, demand: this.demand }
+    const resendAfter = this.#resends ? this.#lastSent : undefined
+    return { actions, begunTo: this.begunTo, demand: this.demand, resendAfter }
   }
 
   reportOf({ actions = new Map(), begunTo = 0 }: Step, outcome: StepOutcome): ConsumeReport {
-    const { deliveries, lastNumber, isPaused } = outcome
-    const end = lastNumber - deliveries.length
-    if (end > this.#lastSent) this.#gap = { size: end - this.#lastSent, end }
-    this.#lastSent = Math.max(lastNumber, this.#lastSent)
+    const { deliveries, isPaused } = outcome
+    this.#noteSent(outcome)
     this.#lastAhead = deliveries.findLast(({ isBegun }) => !isBegun)?.number ?? this.#lastAhead
     const { tellsBegun } = this.#open
     // The lease has counted a last attempt. But if its worker is lost, the server takes back what it has not heard of.
@@ -115,6 +118,17 @@ export class StreamLedger {
       counted: confirms ? begunTo : undefined,
       recall: isPaused && outcome.held.some((number) => number > this.begunTo),
     }
+  }
+
+  #noteSent({ deliveries, lastNumber, resentTo }: StepOutcome): void {
+    const last = resentTo ?? lastNumber
+    const skipped = last - deliveries.length - this.#lastSent
+    const end = resentTo ?? last - deliveries.length
+    if (skipped > 0) this.#gap = { size: this.#gap.size + skipped, end }
+    this.#lastSent = Math.max(last, this.#lastSent)
+    this.#resends = last < lastNumber
+    // A step that resends has leased nothing for the credit.
+    this.isDue ||= typeof resentTo === 'number'
   }
 
   #settlementsOf(

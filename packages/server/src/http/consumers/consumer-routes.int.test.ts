@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { startLimitedServer } from '../../../tests-support/limited-server.js'
+import { type TestStore, onEachStore } from '../../../tests-support/each-store.js'
 import { type TestServer, startTestServer } from '../../../tests-support/test-server.js'
 
 interface Delivery {
@@ -13,16 +13,36 @@ interface Delivery {
 const mailer = '/v1/topics/mails/consumers/mailer/take'
 const settled = { count: 1, expired: [] }
 
-describe('a consumer over HTTP', () => {
+onEachStore((store) => {
+  describe('a consumer over HTTP', () => {
+    declareConsumerTests(store)
+  })
+
+  test('deliveries belong to the caller who took them', async () => {
+    const { server, token, rootToken } = await store.startLimitedServer()
+    await using _ = server
+    const as = (secret: string) => ({ authorization: `Bearer ${secret}` })
+    const path = '/v1/topics/orders-1/consumers/worker/take'
+    const { json } = await server.send('POST', path, undefined, as(token))
+    const tokens = (json['deliveries'] as Delivery[]).map((delivery) => delivery.token)
+    const ack = async (secret: string) => {
+      return (await server.send('POST', '/v1/deliveries/ack', { tokens }, as(secret))).json
+    }
+    expect(await ack(rootToken)).toEqual({ count: 0, expired: tokens })
+    expect(await ack(token)).toEqual(settled)
+  })
+})
+
+function declareConsumerTests(store: TestStore): void {
   let server: TestServer
 
   beforeEach(async () => {
-    server = await startTestServer()
+    server = await store.startTestServer()
   })
   afterEach(() => server[Symbol.asyncDispose]())
 
-  const take = async (path: string): Promise<Delivery[]> => {
-    const { status, json } = await server.send('POST', path)
+  const take = async (path: string, body?: object): Promise<Delivery[]> => {
+    const { status, json } = await server.send('POST', path, body)
     expect([status, json]).toMatchObject([200, { deliveries: expect.any(Array) as unknown }])
     return json['deliveries'] as Delivery[]
   }
@@ -51,6 +71,17 @@ describe('a consumer over HTTP', () => {
     expect(await tell('ack', [first!])).toEqual(settled)
     expect(await tell('ack', [first!, ...others, first!])).toEqual({ count: 3, expired: [] })
     expect(await lag()).toBe(0)
+  })
+
+  test('has not lost a delivery that it has settled', async () => {
+    await append('a', 'b', 'c')
+    const all = await take(`${mailer}?max=3`)
+    await tell('ack', [all[0]!])
+    await tell('nack', [all[1]!], { delayMs: 60_000 })
+    await tell('postpone', [all[2]!], { delayMs: 60_000 })
+    for (const action of ['release', 'extend', 'check', 'ack', 'nack'])
+      expect([action, await tell(action, all)]).toEqual([action, { count: 3, expired: [] }])
+    expect(await lag()).toBeGreaterThan(0)
   })
 
   test('limits each tenant, and refuses half of such a limit', async () => {
@@ -189,6 +220,30 @@ describe('a consumer over HTTP', () => {
       expect(await tell('ack', taken)).toEqual(settled)
     })
 
+    test('may prefetch after a cancellation has overtaken its first take', async () => {
+      await append('a')
+      const query = 'topic=mails&instance=mine&received=&maxAttempts=5'
+      await server.send('POST', `/v1/consumers/mailer/cancel?${query}&number=1`)
+      const path = `/v1/consumers/mailer/take?${query}&number=2`
+      const { json } = await server.send('POST', path, { prefetches: true })
+      expect(json).toMatchObject({ deliveries: [{ attempt: 1 }], mayPrefetch: true })
+    })
+
+    test.each([
+      [undefined, '', 1],
+      [{ prefetches: true }, '', 1],
+      [{ startsAll: true }, '', 3],
+      [{ startsAll: true, prefetches: true }, '', 3],
+      [undefined, '&limitName=mail&limitConcurrency=5', 3],
+      [{ prefetches: true }, '&limitName=mail&limitConcurrency=5', 1],
+      [{ startsAll: true, prefetches: true }, '&limitName=mail&limitConcurrency=5', 3],
+    ])('that takes three events with %j%s has begun %i', async (body, more, count) => {
+      await append('a', 'b', 'c')
+      expect(await take(own + more, body)).toHaveLength(3)
+      const { running } = await server.server.log.describeConsumer('mails', 'mailer')
+      expect(running).toHaveLength(count)
+    })
+
     test('gives everything back when it leaves', async () => {
       await append('a', 'b', 'c')
       const [, b] = await take(own)
@@ -218,7 +273,9 @@ describe('a consumer over HTTP', () => {
     const told = await server.send('POST', `/v1/consumers/bank/busy?${query}`, { busy })
     expect(told.status).toBe(200)
     const { json } = await server.send('POST', `/v1/consumers/bank/take?${query}`, { busy })
-    expect(payloadsOf(json['deliveries'] as Delivery[])).toEqual(['account:free'])
+    // PostgreSQL ignores busy keys, because its leases outlast each server and keep the order.
+    const expected = store.isPostgres ? [busy.at(-1), 'account:free'] : ['account:free']
+    expect(payloadsOf(json['deliveries'] as Delivery[])).toEqual(expected)
   })
 
   test('selects events of several kinds', async () => {
@@ -238,6 +295,8 @@ describe('a consumer over HTTP', () => {
     const wrong: [string, object | undefined, string][] = [
       ['/v1/topics/*/consumers/x/take', undefined, "cannot have the name '*'"],
       [`${mailer}?max=0`, undefined, 'max'],
+      [mailer, { busy: 5 }, "'busy' must be a list"],
+      [`${mailer}?instance=mine`, { running: [5] }, "'running' must be a list"],
       [`${mailer}?deadLetter=a:b`, undefined, "cannot contain ':'"],
       [`${mailer}?from=cursor:x`, undefined, "'from' cannot be another cursor"],
       ['/v1/deliveries/ack', { tokens: ['x'] }, "'x' is not the token of a delivery"],
@@ -265,32 +324,22 @@ describe('a consumer over HTTP', () => {
     await server.server.stop({ deadlineMs: 5000 })
     expect(await waiting).toMatchObject({ status: 503, json: { code: 'GOETHE_UNAVAILABLE' } })
     const before = server
-    server = await startTestServer({ flags: { data: before.folder.path } })
+    server = await store.startNextServer(before)
     try {
-      expect(await tell('ack', held)).toEqual({ count: 0, expired: [held[0]!.token] })
-      const again = await take(mailer)
-      expect(again).toMatchObject([{ attempt: 2, event: { payload: 'a' } }])
+      // PostgreSQL keeps the deliveries, and a directory hands their events out again.
+      const isKept = store.isPostgres
+      expect(await tell('ack', held)).toEqual(
+        isKept ? settled : { count: 0, expired: [held[0]!.token] },
+      )
+      const again = isKept ? held : await take(mailer)
+      expect(again).toMatchObject([{ attempt: isKept ? 1 : 2, event: { payload: 'a' } }])
       expect(await tell('ack', again)).toEqual(settled)
     } finally {
       await server[Symbol.asyncDispose]()
       server = before
     }
   })
-})
-
-test('deliveries belong to the caller who took them', async () => {
-  const { server, token, rootToken } = await startLimitedServer()
-  await using _ = server
-  const as = (secret: string) => ({ authorization: `Bearer ${secret}` })
-  const path = '/v1/topics/orders-1/consumers/worker/take'
-  const { json } = await server.send('POST', path, undefined, as(token))
-  const tokens = (json['deliveries'] as Delivery[]).map((delivery) => delivery.token)
-  const ack = async (secret: string) => {
-    return (await server.send('POST', '/v1/deliveries/ack', { tokens }, as(secret))).json
-  }
-  expect(await ack(rootToken)).toEqual({ count: 0, expired: tokens })
-  expect(await ack(token)).toEqual(settled)
-})
+}
 
 test('a stopping server ends its instances before it waits for requests, because no ack can come', async () => {
   await using served = await startTestServer()

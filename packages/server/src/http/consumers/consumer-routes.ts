@@ -286,6 +286,8 @@ async function take(
     busy: textsOf(request.body, 'busy'),
     running: textsOf(request.body, 'running'),
   })
+  // Not every store reads these lists, but each must refuse wrong ones.
+  readBusy()
   // A connection without any traffic would be closed after `idleMs`.
   const waitMs = Math.min(query.waitMs, context.config.keepalive.idleMs / 2)
   const beginWait = (): AbortSignal => {
