@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
     promise: 'Input is not taken for something else',
     file: 'packages/core/src/contract/cursor/future-starts.ts',
     before: 'reached.sequence + 1 >= target',
-    after: 'place.sequence >= target',
+    after: 'reached.sequence >= target',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
     title: 'beyond the next sequence',
   },
