@@ -48,8 +48,8 @@ export const mutants: Mutant[] = [
     name: 'grouping moves an event in front of a condition that forbids it',
     promise: 'One order',
     file: 'packages/core/src/level/append/commit.ts',
-    before: 'if (this.#conditions?.mayForbid(part)) this.#placeRun()',
-    after: 'if (hasUnless(part) && this.#conditions?.mayForbid(part)) this.#placeRun()',
+    before: 'if (this.#conditions?.mayForbid(part)) this.#assignIdsToGroup()',
+    after: 'if (hasUnless(part) && this.#conditions?.mayForbid(part)) this.#assignIdsToGroup()',
     tests: ['packages/core/src/level/append/condition-order.test.ts'],
   },
   {

@@ -2,14 +2,17 @@ import type { GoetheError } from '../../contract/errors.js'
 import { producerResultsMax } from '../../contract/limits.js'
 import { type ProducerResult, ProducerResults } from '../../contract/format/producers.js'
 import { sequenceRefusal, unorderedParts } from '../../contract/append/refusals.js'
-import type { Placed } from './topic-draft.js'
+import type { AcceptedPart } from './topic-draft.js'
 
-/** A producer's appends within one commit. */
+/**
+ * A producer's appends within one commit. A producer numbers its appends to a topic, so that the log recognizes a
+ * repeated one and returns the first result again. A part is the share of an append that goes to one topic.
+ */
 export class ProducerDraft {
   readonly topic: string
   readonly producerId: string
   readonly #stored: ProducerResults
-  readonly #taken: { producerSequence: number; placed: Placed }[] = []
+  readonly #taken: { producerSequence: number; accepted: AcceptedPart }[] = []
 
   constructor(topic: string, producerId: string, stored: ProducerResults) {
     this.topic = topic
@@ -21,7 +24,7 @@ export class ProducerDraft {
    * Checks a sequence against those already accepted: it is new, a repetition, or an error.
    * `before` is the sequence of an earlier part of the same request.
    */
-  check(sequence: number, before?: number): 'new' | ProducerResult | Placed | GoetheError {
+  check(sequence: number, before?: number): 'new' | ProducerResult | AcceptedPart | GoetheError {
     const last =
       before ?? this.#taken.at(-1)?.producerSequence ?? this.#stored.last?.producerSequence
     if (last === undefined || sequence === last + 1) return 'new'
@@ -30,23 +33,23 @@ export class ProducerDraft {
     const taken = this.#taken.find(({ producerSequence }) => producerSequence === sequence)
     const dropped = this.#stored.count + this.#taken.length - producerResultsMax
     return (
-      taken?.placed ??
+      taken?.accepted ??
       this.#stored.find(sequence, Math.max(dropped, 0)) ??
       sequenceRefusal(topic, producerId, sequence, last + 1)
     )
   }
 
-  take(producerSequence: number, placed: Placed): void {
-    this.#taken.push({ producerSequence, placed })
+  take(producerSequence: number, accepted: AcceptedPart): void {
+    this.#taken.push({ producerSequence, accepted })
   }
 
   /** The record to write if there are new results. Call it after all parts have their ids. */
   record(): Uint8Array | undefined {
     if (this.#taken.length === 0) return undefined
-    const forgets = this.#taken[0]!.placed.part.producer?.forgetEarlier === true
+    const forgets = this.#taken[0]!.accepted.part.producer?.forgetEarlier === true
     return (forgets ? ProducerResults.none : this.#stored).with(
-      this.#taken.map(({ producerSequence, placed }) => {
-        const { firstId, firstSequence, count } = placed
+      this.#taken.map(({ producerSequence, accepted }) => {
+        const { firstId, firstSequence, count } = accepted
         return { producerSequence, firstId, firstSequence, count }
       }),
     )

@@ -1,10 +1,14 @@
+/**
+ * What the planner of a commit builds for each topic. A part is the share of an append that goes to one topic. The
+ * planner collects accepted parts in a group, and then assigns the ids of the whole group, topic by topic.
+ */
 import type { AppendPart } from '../../contract/append/append-part.js'
 import type { EventAttributes } from '../../contract/api/event-attributes.js'
 import { TimeIndexDraft } from './time-index-draft.js'
 import type { TopicState } from '../state/topic-state.js'
 
 /** An accepted part with its ids and sequences; for a repetition, those of the first time. */
-export interface Placed {
+export interface AcceptedPart {
   part: AppendPart
   firstId: bigint
   firstSequence: number
@@ -47,10 +51,10 @@ export class TopicDraft {
   /** Whether the topic has a record before this commit. */
   readonly exists: boolean
   readonly index: TimeIndexDraft
-  /** Parts accepted in this run that have no ids yet. */
-  run: Placed[] = []
-  /** The place of this topic among those of the run. It counts only while `run` has parts. */
-  runIndex = 0
+  /** The topic's parts in the current group. They have no ids yet. */
+  grouped: AcceptedPart[] = []
+  /** The index of this topic among those of the group. It is valid only while `grouped` has parts. */
+  groupIndex = 0
   /** Sequence of the last event after all accepted parts. */
   plannedSequence: number
   lastId: bigint

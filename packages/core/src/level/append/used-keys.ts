@@ -1,6 +1,9 @@
 /**
- * Finds the appends that have used the keys of the next commit, which are those of calls or of single events. The event
- * index usually knows at once that a key is new, or which event has it. Otherwise the log reads before it plans the commit.
+ * Finds the appends that have used the idempotency keys of the next commit. A key belongs to a whole call or to a
+ * single event, and is stored as a hidden tag of an event. So the store's index of tags (the event index) usually knows
+ * at once that a key is new, or which event has it. Otherwise the log reads before it plans the commit.
+ *
+ * A part is the share of an append that goes to one topic.
  */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type {
@@ -15,12 +18,12 @@ import { bytesOfText } from '../../contract/text/utf8.js'
 import { firstKeptId } from '../state/first-kept-id.js'
 import type { TopicState } from '../state/topic-state.js'
 import { type EventIndex, firstEventNow, surelyLacks } from '../store/event-index.js'
-import type { Placed } from './topic-draft.js'
+import type { AcceptedPart } from './topic-draft.js'
 
 /** The first append with a key. */
 export interface KeyUse {
   readonly content: KeyContent
-  readonly placed: Placed
+  readonly accepted: AcceptedPart
   /** Set if the key is that of one event in the part. */
   readonly index?: number | undefined
 }
@@ -106,5 +109,5 @@ function useIn(part: AppendPart, last: LogEvent): KeyUse {
   const { count } = content
   const firstId = last.id - BigInt(count - 1)
   const firstSequence = last.sequence - (count - 1)
-  return { content, placed: { part, firstId, firstSequence, count, repeated: true } }
+  return { content, accepted: { part, firstId, firstSequence, count, repeated: true } }
 }

@@ -1,4 +1,7 @@
-/** A `Work` is one write request in the committer's queue: an append, or another change such as a cursor's commit. */
+/**
+ * A `Work` is one write request in the committer's queue: an append, or another change such as a cursor's commit. Its
+ * events come in parts, one for each topic: `append` has one part, and `appendAll` may have several.
+ */
 import type { AbortSignalLike } from '../../contract/api/abort-signal.js'
 import type { Receipt } from '../../contract/api/append-api.js'
 import type { AppendPart, AppendRequest } from '../../contract/append/append-part.js'
@@ -8,7 +11,7 @@ import type { StoreOperation } from '../store/store.js'
 
 /** Data to write in one atomic batch: events, other entries, or both. */
 export interface WorkOptions extends AppendRequest {
-  /** Its size in the queue. */
+  /** The bytes that it counts against the limit of the queue. */
   readonly bytes: number
   readonly signal?: AbortSignalLike | undefined
   /**
@@ -22,13 +25,13 @@ export interface WorkOptions extends AppendRequest {
   operations?(receipts: readonly Receipt[]): StoreOperation[]
   /**
    * True if the request needs no fsync, because it may be lost in a power failure. Called right before the write. A
-   * commit skips its fsync only if all of its requests are lazy, and `Store.maySkipSync` agrees. So lazy work that
-   * puts a single entry must not matter to later writes of other entries.
+   * commit skips its fsync only if all of its requests are lazy, and `Store.maySkipSync` agrees. A lazy write of a
+   * single entry may be lost although later writes survive, so those must not depend on it.
    */
   isLazy?(): boolean
   /**
-   * Tells whether the history counts this work as a change or as an edit. The log does not call it for lazy work.
-   * `lastId` is the last id of the log.
+   * Tells how the log's history, by which backups are compared, counts this work: as a change, as an edit such as a
+   * trim, or not at all. The log does not call it for lazy work. `lastId` is the last id of the log.
    */
   effect?(lastId: bigint): Effect | undefined
 }

@@ -1,6 +1,7 @@
 /**
- * Begins a read with `Pages`, and hands the rest over to another scan at the first page that fails. A read that may stop
- * soon takes a few growing pages, which together cost less than an iterator.
+ * Begins a read with pages, which `Pages` reads synchronously and without an iterator. At the first page that fails, it
+ * hands the rest over to another scan. A read that may stop soon takes a few growing pages, which together cost less
+ * than an iterator.
  */
 import type { CheckedTopics } from '../../contract/arguments/position.js'
 import type { BlockRange } from '../../contract/format/block-range.js'
@@ -19,7 +20,7 @@ interface PagedStart {
   /** The first id to read, or in reverse the last one. */
   readonly id: bigint
   readonly last: TopicPlace | undefined
-  /** True if it first tries the whole read as one page, which no trim can tear. */
+  /** True if it first tries the whole read as one page, into which no trim can cut a gap. */
   readonly isWhole: boolean
   /** The events of the first growing page; 0 for none. */
   readonly firstLimit: number
@@ -52,12 +53,12 @@ export class PagedScan implements BlockScan {
 
   async next(): Promise<BlockRange[]> {
     if (this.#opening === undefined) {
-      const step = this.#pages.inTurn(this.#page)
+      const step = this.#pages.runStep(this.#page)
       let ranges = isPromise(step) ? await step : step
       const loading = ranges === undefined ? this.#pages.prepare(this.#start.topics) : undefined
       // The other scan reports a failure, after the events before it.
       if (loading !== undefined)
-        ranges = await loading.then(() => this.#pages.inTurn(this.#page), nothing)
+        ranges = await loading.then(() => this.#pages.runStep(this.#page), nothing)
       if (ranges !== undefined) return this.#upToEnd(ranges)
       this.#handOver()
     }
@@ -97,6 +98,7 @@ export class PagedScan implements BlockScan {
     if (isPromise(this.#opening)) this.#opening.catch(nothing)
   }
 
+  /** Reads the next page. Returns undefined if the other scan must take over. */
   readonly #page = (): BlockRange[] | undefined => {
     if (this.#opening !== undefined) return undefined
     if (this.#hasEnded) return []
@@ -120,11 +122,11 @@ export class PagedScan implements BlockScan {
     this.#endId ??= this.#pages.context.lastId()
     this.#hasEnded = ranges.reduce((sum, { count }) => sum + count, 0) < limit
     if (this.#hasEnded) removals.delete(this.#handOver)
-    else this.#pass(ranges.at(-1)!)
+    else this.#advancePast(ranges.at(-1)!)
     return ranges
   }
 
-  #pass({ block, to, firstId, lastId }: BlockRange): void {
+  #advancePast({ block, to, firstId, lastId }: BlockRange): void {
     this.#last = { id: lastId, sequence: block.firstSequence + to - 1 }
     this.#id = this.#read.reverse ? firstId - 1n : lastId + 1n
   }
