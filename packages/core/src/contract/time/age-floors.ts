@@ -1,7 +1,8 @@
 /**
- * A trim removes only the start of a topic. If the topic has events out of order, some that exceed the age of its
- * retention stay behind younger ones, and a seek would find them in place of newer ones that are gone. So such a topic
- * has a *floor*: seeks, periods in time order and histograms leave out all its events before that millisecond.
+ * A trim removes only the start of a topic. If the topic has events out of order, whose time is not that of their
+ * arrival, some that exceed the age of its retention stay behind younger ones. A seek would find them in place of newer
+ * ones that are gone. So such a topic has a *floor*, the first millisecond within that age: seeks, periods in time
+ * order and histograms leave out all its events before it.
  *
  * Each call computes the floor anew, so a longer retention lowers it at once. PostgreSQL has it in age-floors.sql.
  */
@@ -20,16 +21,19 @@ const allTopics = 2 ** 31 - 1
 
 /** The floors that one seek or period has met. */
 export class AgeFloors {
-  /** None of the topics has an event to return before this place. */
+  /** None of the topics has an event to return before this place. A `Place` is a sort key of millisecond and id. */
   readonly low: Place
   /** The same for their events that are out of order. */
   readonly listedLow: Place
   readonly #source: TimeSource
   readonly #floors: Map<string, Place>
   /** False if the read has too many topics to look all of them up in advance. */
-  readonly #isWhole: boolean
+  readonly #hasAllFloors: boolean
 
-  /** `disordered` is that of `ListedOptions`. Resolves with undefined if no topic has a floor. */
+  /**
+   * `disordered` names the topics that have events out of order. If they exceed `mergedTopicsMax`, it may lack some,
+   * and floors are looked up as the events come. Resolves with undefined if no topic has a floor.
+   */
   static async of(
     source: TimeSource,
     topics: CheckedTopics,
@@ -55,7 +59,7 @@ export class AgeFloors {
         : beginOfTime
     this.#source = source
     this.#floors = new Map(Array.from(floors, ([topic, ms]) => [topic, placeAt(ms, 0n)]))
-    this.#isWhole = disordered !== undefined
+    this.#hasAllFloors = disordered !== undefined
     this.low = lowestOf(all)
     this.listedLow = lowestOf(disordered)
   }
@@ -65,7 +69,7 @@ export class AgeFloors {
     items: readonly Item[],
     placeOf: (item: Item) => Place,
   ): Promise<Item[]> {
-    if (!this.#isWhole) await this.#lookUp(new Set(items.map(({ topic }) => topic)))
+    if (!this.#hasAllFloors) await this.#lookUp(new Set(items.map(({ topic }) => topic)))
     return items.filter((item) => placeOf(item) >= (this.#floors.get(item.topic) ?? beginOfTime))
   }
 
@@ -83,7 +87,10 @@ export class AgeFloors {
   }
 }
 
-/** As `TimeSource.count`, without the events below their floors. `read` finds those of an interval that a floor cuts. */
+/**
+ * Counts events for a histogram, without those below their floors. The engine counts only whole intervals, so `read`
+ * fetches the events of an interval that a floor cuts.
+ */
 export async function countAboveFloors(
   { count, lists, floorsOf }: TimeSource,
   topics: CheckedSelector,

@@ -1,3 +1,8 @@
+/**
+ * Chooses how a seek or a read of a period finds its events. The id of an event tells its time, unless the event is
+ * *out of order*: appended with another time than that of its arrival. So the cheap search by ids is right as long as
+ * the topics have no such event.
+ */
 import type { Consistency } from '../api/read-api.js'
 import type { CheckedTopics } from '../arguments/position.js'
 import { isPromise } from '../support/kinds.js'
@@ -9,12 +14,13 @@ interface Call {
   readonly consistency: Consistency
 }
 
+/** The search by time. It gets the topics that have events out of order. */
 type ByTime<Result> = (disordered: readonly string[]) => Promise<Result>
 
 /**
- * Answers by ids if the topics have no event out of order, and otherwise by time. The check comes after the answer by
- * ids, so it covers all that this has seen, and an engine can learn its result from that answer. Without `byId`, the
- * call goes by time in any case. An answer from memory needs no promise.
+ * Searches by ids if the topics have no event out of order, and otherwise by time. The check for such events comes
+ * after the search by ids, so it covers all that the search has seen, and an engine can learn the check's result from
+ * that search. Without `byId`, the call goes by time in any case. A result from memory needs no promise.
  */
 export function inOrderOr<Result>(
   source: TimeSource,
@@ -23,14 +29,14 @@ export function inOrderOr<Result>(
   byTime: ByTime<Result>,
 ): Result | Promise<Result> {
   if (byId === undefined || source.lists.orderOf(call.selector) === 'disordered')
-    return atOnce(source, call, byTime)
+    return searchByTime(source, call, byTime)
   const result = byId()
   return isPromise(result)
-    ? result.then((value) => checked(source, call, value, byTime))
-    : checked(source, call, result, byTime)
+    ? result.then((value) => keepIfInOrder(source, call, value, byTime))
+    : keepIfInOrder(source, call, result, byTime)
 }
 
-async function atOnce<Result>(
+async function searchByTime<Result>(
   { byId, lists }: TimeSource,
   { selector, consistency }: Call,
   byTime: ByTime<Result>,
@@ -40,7 +46,7 @@ async function atOnce<Result>(
   return await byTime(await lists.disorderedTopics(selector, mergedTopicsMax + 1))
 }
 
-function checked<Result>(
+function keepIfInOrder<Result>(
   { lists }: TimeSource,
   { selector }: Call,
   result: Result,

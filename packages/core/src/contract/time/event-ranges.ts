@@ -1,3 +1,6 @@
+/**
+ * Packs decoded events into the ranges that a `Reader` takes from its source, for reads that sort or filter by time.
+ */
 import type { LogEvent } from '../api/log-event.js'
 import { Block } from '../format/block.js'
 import { encodeEvents } from '../format/block-parts.js'
@@ -10,7 +13,7 @@ import { type Span, placeOf } from './places.js'
 /** How a reader takes its events. */
 export interface RangeForm {
   readonly reverse: boolean
-  /** True for `Reader.blocks`. */
+  /** True if the ranges must be encoded blocks, which a server sends on. A block has consecutive ids of one topic. */
   readonly asBlocks: boolean
 }
 
@@ -29,7 +32,7 @@ export function rangesOfEvents(events: LogEvent[], { reverse, asBlocks }: RangeF
   return reverse ? ranges.reverse() : ranges
 }
 
-/** The events of a range that are in a span of places. */
+/** The events of a range that lie in a span of the order of time. A place is a sort key of millisecond and id. */
 export function rangesWithin(range: AnyRange, { low, high }: Span, form: RangeForm): AnyRange[] {
   const all: LogEvent[] = []
   addEvents(all, range, form.reverse)

@@ -1,6 +1,10 @@
 /**
- * The events of a read by time that are in order. An ordinary read finds them, and this stream drops the
- * others. If a step ends with many of those, it jumps over the rest of their run.
+ * One of the two inputs of `TimeMerge`: the events that are *in order*, which means that their id tells their time. An
+ * ordinary read by ids finds them, and this stream drops the others.
+ *
+ * A *run* is a series of events out of order with no other event between them, as an import leaves it. Each of them has
+ * a hidden tag with the id at which its run begins. If a step ends with many such events, the stream jumps over the
+ * rest of their run.
  */
 import type { LogEvent } from '../api/log-event.js'
 import { type CheckedQuery, queryOf } from '../arguments/event-query.js'
@@ -20,14 +24,15 @@ export interface StreamOptions {
   readonly direction: Direction
   /** The read leaves out the events from this id on, which have arrived since its start. */
   readonly endId: bigint
+  /** The ids in which earlier reads have found no event in order. */
   readonly passed: PassedRuns
 }
 
 export class OrderedStream {
   /** The events that the merge has not taken yet. */
   events: LogEvent[] = []
-  /** The bound up to which the stream has found all events. */
-  reach: Place
+  /** The bound up to which the stream has found all events. A `Place` is a sort key of millisecond and id. */
+  frontier: Place
   /** Why it cannot get beyond that bound. */
   damage: GoetheError | undefined
   readonly #byId: IdReads
@@ -37,14 +42,14 @@ export class OrderedStream {
   constructor(byId: IdReads, options: StreamOptions, start: Place) {
     this.#byId = byId
     this.#options = options
-    this.reach = start
+    this.frontier = start
   }
 
   /** Takes one step towards a bound. The first one reads `wanted` events, and the later ones grow. */
   async advance(goal: Place, wanted: number): Promise<void> {
     const { direction, endId, passed } = this.#options
     const { reverse } = direction
-    const { low, high } = direction.between(this.reach, goal)
+    const { low, high } = direction.between(this.frontier, goal)
     const grown = this.#limit === 0 ? wanted : Math.max(4 * this.#limit, passedEventsMax)
     const limit = (this.#limit = Math.min(grown, orderedStepMax))
     const span = { low: firstIdAt(low), high: lower(firstIdAt(high), endId) }
@@ -52,11 +57,11 @@ export class OrderedStream {
     const all: LogEvent[] = []
     const isWhole = ids.low >= ids.high || (await this.#read({ reverse, limit, ...ids }, all))
     this.events = all.filter(isInOrder)
-    if (isWhole) this.reach = goal
+    if (isWhole) this.frontier = goal
     if (isWhole || all.length === 0) return
     const isInRun = all.length >= passedEventsMax && !all.slice(-passedEventsMax).some(isInOrder)
     const id = isInRun ? await this.#endOfRun(all.at(-1)!) : all.at(-1)!.id
-    this.reach = direction.nearer(goal, direction.behind(placeOfId(id)))
+    this.frontier = direction.nearer(goal, direction.behind(placeOfId(id)))
     if (!isInRun) return
     // Another run may follow soon.
     this.#limit = 1

@@ -1,6 +1,8 @@
 /**
- * Remembers where reads by time have jumped over runs without finding an event in order. Live events split the run of
- * a long import many times. If they are of other topics or types, each search would otherwise visit all its parts.
+ * A cache of the spans of ids in which reads by time have found no event *in order*, that is, none whose id tells its
+ * time. Such a span consists of *runs*: series of events out of order, which a read jumps over one by one. Live events
+ * split the run of a long import many times. If they are of other topics or types, each search would otherwise visit
+ * all those runs again.
  *
  * Such a span stays empty for good, because events only go, and new ones get higher ids.
  */

@@ -1,10 +1,15 @@
-/** The order of time: events sort by their millisecond, and then by their id. */
+/**
+ * Sort keys for the order of time, in which events sort by their millisecond, and then by their id.
+ *
+ * An event is *in order* if its time is the millisecond of its id, so that the id alone gives its sort key. An event
+ * that is *out of order* carries its time in a hidden tag.
+ */
 import type { LogEvent } from '../api/log-event.js'
 import { nanosecondsPerMs } from '../clock.js'
 import { carriedMs } from '../format/time-tags.js'
 import { futureTimeMsMax, earliestTimeMs } from '../limits.js'
 
-/** A place in that order: the millisecond, and below it 64 bits for the id. It is negative before 1970. */
+/** A *place* is such a sort key: the millisecond, and below it 64 bits for the id. It is negative before 1970. */
 export type Place = bigint
 
 /** The ids or places with `low <= x < high`. */
@@ -23,7 +28,7 @@ export const msOfPlace = (place: Place): number => Number(place >> 64n)
 /** Before all events. */
 export const beginOfTime: Place = placeAt(earliestTimeMs, 0n)
 
-/** Behind all events. */
+/** After all events. */
 export const endOfTime: Place = placeAt(2 ** 43, 0n)
 
 /** The place of an event that is in order. */
@@ -51,8 +56,8 @@ export const lower = (one: bigint, other: bigint): bigint => (one < other ? one 
 export const higher = (one: bigint, other: bigint): bigint => (one > other ? one : other)
 
 /**
- * A way through the places, forwards or backwards. A *bound* lies between two places, as those of a `Span` do: it is
- * the higher of the two. So a stream has *reached* a bound once it has passed all places on this side of it.
+ * Compares places in the direction of a read, so that the same code serves forwards and backwards. A *bound* lies
+ * between two places, as the ends of a `Span` do, and is written as the higher of the two.
  */
 export class Direction {
   readonly reverse: boolean
@@ -74,12 +79,12 @@ export class Direction {
     return this.reverse ? place + 1n : place
   }
 
-  /** The bound right behind a place. */
+  /** The bound right after a place. */
   behind(place: Place): Place {
     return this.reverse ? place : place + 1n
   }
 
-  /** Whether a place lies on this side of a bound. */
+  /** Whether the read meets a place before it gets to a bound. */
   isWithin(place: Place, bound: Place): boolean {
     return this.reverse ? place >= bound : place < bound
   }

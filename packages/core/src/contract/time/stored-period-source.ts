@@ -3,7 +3,7 @@
  *
  * The events of a period may have any ids, so those reads could pass a whole topic in vain. Once they have passed many
  * other events, the source asks the engine for the next id that belongs to the period, and jumps there. The engine may
- * have to look at all events of the period for that, so the source gets more patient with each jump.
+ * have to look at all events of the period for that, so each jump raises the number of events to pass before the next.
  */
 import { beyondAllIds } from '../arguments/position.js'
 import type { Ranges } from '../read/bounded-ranges.js'
@@ -21,6 +21,7 @@ import type { PlainReads } from './time-source.js'
 export type NextInPeriod = (id: bigint) => Promise<bigint | undefined>
 
 export class StoredPeriodSource implements RangeSource<AnyRange> {
+  /** True if a trim has overtaken the reads, and may have left a gap in the result. */
   isTorn = false
   readonly #byId: PlainReads
   readonly #nextInPeriod: NextInPeriod
@@ -34,9 +35,9 @@ export class StoredPeriodSource implements RangeSource<AnyRange> {
   /** True until the current ordinary read has supplied an event. */
   #isFresh = true
   #hasResult = false
-  /** The other events since the last one of the period. */
-  #passed = 0
-  #patience = 0
+  /** How many events outside the period the reads have passed since the last one within it. */
+  #skippedCount = 0
+  #jumpThreshold = 0
   #isOver = false
 
   constructor(byId: PlainReads, nextInPeriod: NextInPeriod, period: Period, form: RangeForm) {
@@ -69,7 +70,7 @@ export class StoredPeriodSource implements RangeSource<AnyRange> {
       }
       const within = await this.#take(ranges)
       if (within.length > 0) return within
-      if (this.#passed > this.#patience) await this.#continue()
+      if (this.#skippedCount > this.#jumpThreshold) await this.#continue()
     }
     return undefined
   }
@@ -89,14 +90,14 @@ export class StoredPeriodSource implements RangeSource<AnyRange> {
   /** Replaces the ordinary read with one that goes on behind it. */
   async #continue(): Promise<void> {
     await this.#ranges!.close()
-    if (this.#passed > this.#patience) await this.#jump(this.#nextId!)
+    if (this.#skippedCount > this.#jumpThreshold) await this.#jump(this.#nextId!)
     else this.#open(this.#period.readFrom(this.#nextId, this.#limit))
   }
 
   async #jump(from: bigint): Promise<void> {
     const id = await this.#nextInPeriod(from)
-    this.#passed = 0
-    this.#patience = Math.max(jumpPatienceGrowth * this.#patience, jumpPatienceMin)
+    this.#skippedCount = 0
+    this.#jumpThreshold = Math.max(jumpPatienceGrowth * this.#jumpThreshold, jumpPatienceMin)
     if (id === undefined) this.#isOver = true
     else this.#open(this.#period.readFrom(id, this.#limit))
   }
@@ -118,12 +119,15 @@ export class StoredPeriodSource implements RangeSource<AnyRange> {
     this.#nextId = reverse ? id - 1n : id + 1n
     const within = ranges.flatMap((range) => rangesWithin(range, this.#period.span, this.#form))
     this.#hasResult ||= within.length > 0
-    this.#passed =
-      within.length > 0 ? 0 : ranges.reduce((sum, { count }) => sum + count, this.#passed)
+    this.#skippedCount =
+      within.length > 0 ? 0 : ranges.reduce((sum, { count }) => sum + count, this.#skippedCount)
     return within
   }
 
-  /** An ordinary read notices the trims after its first step. One before that has torn the result if it has passed the previous read. */
+  /**
+   * An ordinary read notices only the trims after its first step. A trim between two such reads may have left a gap if
+   * it has removed the last event of the earlier one.
+   */
   async #checkTrims(): Promise<void> {
     const id = this.#nextId! - 1n
     const [event] = await this.#byId.read(this.#period.readFrom(id, 1)).toArray()

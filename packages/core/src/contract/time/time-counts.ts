@@ -1,7 +1,9 @@
 import type { HistogramBucket } from '../api/topic-api.js'
 import type { HistogramRange } from '../histogram/histogram.js'
 
-/** One part for each bucket of the range. */
+/**
+ * Adds up partial counts, such as those of single topics or intervals, to one count for each bucket of the histogram.
+ */
 export function joinParts(
   parts: readonly HistogramBucket[],
   range: HistogramRange,

@@ -1,4 +1,8 @@
-/** Supplies one iteration of a period in the order of time. */
+/**
+ * Supplies one iteration of a period in the order of time. `TimeMerge` finds the events, and this class deals with
+ * concurrent removals: it begins a new merge after a redaction or a deletion, and checks for trims at the end. Its
+ * bounds are *places*, which are sort keys of millisecond and id.
+ */
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { LogEvent } from '../api/log-event.js'
 import { beyondAllIds } from '../arguments/position.js'
@@ -13,6 +17,7 @@ import { TimeMerge } from './time-merge.js'
 import type { TimeContext, TimeSource } from './time-source.js'
 
 export class TimeOrderSource implements RangeSource<AnyRange> {
+  /** True if a trim has removed events that the reader has got, so that it may also have missed some. */
   isTorn = false
   firstKeptId: bigint | undefined
   readonly #source: TimeSource
@@ -23,7 +28,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
   #start: Place
   readonly #end: Place
   #left: number
-  /** It keeps events that it has read ahead, so an erasure ends it. */
+  /** The merge keeps events that it has read ahead, so it is replaced after an erasure. */
   #merge: TimeMerge | undefined
   #isErased = (): boolean => false
   /** The events of the last step. */
@@ -94,7 +99,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
       }
       events = await this.#merge.step(this.#left)
     }
-    if (events !== undefined) this.#pass(events)
+    if (events !== undefined) this.#moveAfter(events)
     if (events === undefined || this.#left === 0) await this.#checkTrims()
     return events && rangesOfEvents(events, this.#form)
   }
@@ -103,7 +108,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
     this.#isClosed = true
   }
 
-  #pass(events: readonly LogEvent[]): void {
+  #moveAfter(events: readonly LogEvent[]): void {
     this.#last = events.slice()
     this.#start = this.#options.direction.behind(placeOf(events.at(-1)!))
     this.#left -= events.length

@@ -1,3 +1,7 @@
+/**
+ * A seek by time in topics that have events *out of order*, whose id does not tell their time. It works with *places*,
+ * which are sort keys of millisecond and id.
+ */
 import type { LogEvent } from '../api/log-event.js'
 import type { EventQuery } from '../api/read-api.js'
 import { checkQuery } from '../arguments/event-query.js'
@@ -17,7 +21,10 @@ import {
 import { TimeMerge } from './time-merge.js'
 import type { TimeContext, TimeLists } from './time-source.js'
 
-/** See `TimeLists.seekNow`. It is for a seek with a query in one topic that has events out of order. */
+/**
+ * A fast path for a seek with a query in one such topic. Returns the found event or none in an array, or undefined if
+ * the engine cannot tell in one step.
+ */
 export function seekInOneStep(
   { lists }: TimeContext,
   { selector, nearest, consistency }: CheckedSeek,
