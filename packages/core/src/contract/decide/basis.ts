@@ -1,9 +1,14 @@
 /**
- * Folds the state of a decision, and builds the condition that no newer event matches.
+ * Folds the state for `decide` and `fold`, and builds the condition that no newer event matches.
  *
- * A removal may overtake a read, or take events of a state that was folded earlier. So a state counts only if the
- * log's version of removals is the same before and after its reads. If the version differs or the log has none, the
- * head of the events decides (see `FoldPlace`).
+ * A trim, a redaction or a deletion may overtake a read, or take events of a state that was folded earlier. There are
+ * two ways to notice that. The log's *version* of some topics is a token that changes with each removal, so a state is
+ * right if the version is the same before and after its reads. If the version differs or the log has none, the *head*
+ * decides: the state's first events, up to the first one of each of its topics. Trims take only the start of a topic,
+ * so if a new read finds the same head, no trim has taken an event of the state.
+ *
+ * The state's *place* records how far it has read, with its head and its version. The *own topic* is the one to which
+ * the decision appends.
  */
 import type { AppendOptions } from '../api/append-api.js'
 import type { DecidedWrite, FoldLog, FoldOptions, FoldResult } from '../api/decision-api.js'
@@ -19,7 +24,7 @@ import { unitMistake } from '../arguments/id-unit.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
 import type { Clock } from '../clock.js'
 import { type ArgumentError, GoetheError } from '../errors.js'
-import { type Place, placeOfTime } from '../time/places.js'
+import { type Place as TimeKey, placeOfTime } from '../time/places.js'
 import { overtakenReadsMax } from '../tuning.js'
 import type { Reader } from '../read/reader.js'
 import type { RemovalFeed } from '../read/range-source.js'
@@ -37,6 +42,7 @@ import { keyOfQuery } from './turn-keys.js'
 import { type Version, changeBetween, hasRedactions, hasTrims, versionOf } from './version.js'
 import { literally } from '../read/star-topics.js'
 
+/** These reads do not reject at a gap, because this file checks for removals itself. */
 const unchecked = { [checksItselfKey]: true }
 
 export class Basis<State> {
@@ -46,7 +52,7 @@ export class Basis<State> {
   /** Undefined if all events match. */
   readonly query: CheckedQuery | undefined
   readonly definition: Definition<State>
-  /** See `keyOfQuery`. */
+  /** Identifies the topics and the query. */
   readonly key: string
   /** True if the state has everything that was acknowledged before the call began. */
   isCurrent = false
@@ -55,8 +61,8 @@ export class Basis<State> {
   readonly #topic: string
   readonly #topicsToRead: ReadTopics
   readonly #readsMax: number
-  /** The place of `until` in the order of time. */
-  readonly #end: Place | undefined
+  /** `until` as a sort key in the order of time. */
+  readonly #end: TimeKey | undefined
   readonly #firstReader: EventReader
   /** An embedded log tells of removals without a call. */
   readonly #feed: RemovalFeed | undefined
@@ -66,7 +72,7 @@ export class Basis<State> {
   /** True if the state must have the first event of each topic. With a query, nothing tells what a trim has removed. */
   readonly #needsAll: boolean
   /** The topics that must have no retention, because the state has a query. */
-  readonly #unlimited: readonly string[]
+  readonly #topicsWithoutRetention: readonly string[]
   /** The reason to refuse the state that the last version has given. */
   #incompleteError: GoetheError | ArgumentError | undefined
   #unexplainedConflicts = 0
@@ -102,7 +108,7 @@ export class Basis<State> {
     this.key = keyOfQuery(this.topics, options.match)
     this.query = checkQuery(this.options.match)
     this.#needsAll = this.query === undefined && !this.options.skipTrimmed
-    this.#unlimited =
+    this.#topicsWithoutRetention =
       this.query === undefined || this.options.skipTrimmed ? [] : namedTopics(this.selector, topic)
   }
 
@@ -126,7 +132,10 @@ export class Basis<State> {
     return this.#hasTrimmedCopies ? undefined : this.#incompleteError
   }
 
-  /** The state skips such copies, and the log names only one trimmed topic. So only the events tell of a loss then. */
+  /**
+   * True if a trim has taken dead letters, which the state skips anyway. The log names only one trimmed topic, which
+   * may be theirs. So only the events themselves can then tell of a real loss.
+   */
   get #hasTrimmedCopies(): boolean {
     return this.selector.type === 'prefix' && this.#tally.hasTrimmedCopies
   }
@@ -148,10 +157,10 @@ export class Basis<State> {
   }
 
   get position(): string {
-    return positionOf(this.#tally.place, this.#query)
+    return positionOf(this.#tally.place, this.#placeKey)
   }
 
-  /** Makes a state without a version, from the nearest member. That is the fastest way for few events. */
+  /** Makes a state without a version, from the nearest member of a cluster. That is the fastest way for few events. */
   async load(): Promise<void> {
     const reader = this.#firstReader
     const remote = this.#feed ? undefined : KeptStates.of(this.#log, undefined, this.options.clock)
@@ -171,16 +180,25 @@ export class Basis<State> {
     if (!isWhole) await this.#foldAll(2)
   }
 
-  /** True if the append may go without `needsAll`: to release 0.14, or over HTTP, whose reads never tell if they are torn. */
+  /**
+   * Whether to ask the log for trims and retentions before the append. Usually the append's condition `needsAll` makes
+   * the log check them. But it may not arrive: at release 0.14, or over HTTP, whose readers have no `mayBeTorn`.
+   */
   #asksBeforeAppend(reader: EventReader): boolean {
     if (this.#lacksOtherTopic) return true
     if (this.#feed !== undefined || !this.#appendNeedsAll) return false
-    return reader.mayBeTorn === undefined || knownRetentions(this.#log, this.#unlimited).length > 0
+    return (
+      reader.mayBeTorn === undefined ||
+      knownRetentions(this.#log, this.#topicsWithoutRetention).length > 0
+    )
   }
 
-  /** Without a query, the events and `expect` tell of the own topic. */
+  /**
+   * Whether the append must ask the log to refuse it if the state may lack trimmed events. Without a query, the events
+   * and `expect` already show a trim of the own topic.
+   */
   get #appendNeedsAll(): boolean {
-    if (!this.#needsAll) return this.#unlimited.length > 0
+    if (!this.#needsAll) return this.#topicsWithoutRetention.length > 0
     return this.selector.type === 'prefix' && !this.#hasTrimmedCopies
   }
 
@@ -192,12 +210,14 @@ export class Basis<State> {
     return topics.some((topic) => topic !== this.#topic && !this.#tally.hasBegun(topic))
   }
 
-  /** Makes a state with a version. It begins with the kept state or the snapshot, if the log still has their events. */
+  /**
+   * Makes a state with a version. It begins with the cached state or the snapshot, if the log still has their events.
+   */
   async resume(consistency: Consistency): Promise<void> {
     const { cache, snapshot, clock } = this.options
-    const place = snapshot && placeOf(snapshot.position, this.#query)
+    const place = snapshot && placeOf(snapshot.position, this.#placeKey)
     const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
-    const name = `${cache}\u0000${this.#needsAll}\u0000${this.#query}`
+    const name = `${cache}\u0000${this.#needsAll}\u0000${this.#placeKey}`
     const key = states?.keyOf(this.#log, this.definition, name) ?? ''
     const erasure = states?.lastErasure
     this.#snapshotHead = place && { headCount: place.headCount, headId: place.headId }
@@ -307,7 +327,7 @@ export class Basis<State> {
     const { place } = tally
     for (let reads = 1; ; reads++, consistency = 'linearizable') {
       const before = place.version
-      await eachEvent(this.#readOn(consistency), tally)
+      await eachEvent(this.#readNewer(consistency), tally)
       if (consistency === 'linearizable') this.#noteCurrent()
       const now = before && (await this.#version(before))
       const change = changeBetween(before, now)
@@ -350,7 +370,7 @@ export class Basis<State> {
     const feed = this.#feed
     if (feed === undefined || this.isCurrent) return false
     const mark = this.#mark
-    await eachEvent(this.#readOn('linearizable'), this.#tally)
+    await eachEvent(this.#readNewer('linearizable'), this.#tally)
     if (!feed.isSettled) await feed.settle()
     if (this.#needsVersion) await this.#version()
     this.isCurrent = true
@@ -359,7 +379,7 @@ export class Basis<State> {
 
   /** True if only a version can tell whether the state lacks trimmed events. */
   get #needsVersion(): boolean {
-    if (!this.#needsAll) return this.#unlimited.length > 0
+    if (!this.#needsAll) return this.#topicsWithoutRetention.length > 0
     return this.selector.type !== 'topic' || this.#tally.place.count === 0
   }
 
@@ -394,7 +414,7 @@ export class Basis<State> {
     return (consistency === 'local' && this.#isWhole(reader, isShort)) || this.#hasHead(reader)
   }
 
-  /** True if no removal has torn a read, as far as that is known without a call. */
+  /** True if no removal has left a gap in a read, as far as that is known without a call. */
   #isWhole(reader: EventReader, isShort: boolean): boolean {
     const feed = this.#feed
     // The append or `confirm` notices a deletion of the own topic. For a query, the log looks for a gap itself.
@@ -403,6 +423,7 @@ export class Basis<State> {
     return feed?.isSettled === true && !feed.hasSince(this.#mark, this.selector)
   }
 
+  /** Whether the log still has the first events of the state. */
   async #hasHead(reader: EventReader): Promise<boolean> {
     // A client may ask another member next, which has not seen the removal.
     const consistency = feedOf(reader) === undefined ? 'linearizable' : 'local'
@@ -444,7 +465,8 @@ export class Basis<State> {
     const { signal } = this.options
     const asked = versionOf(this.#log, this.topics, before, signal)
     // The version of a prefix tells of no retention.
-    const asksForOwn = isAfterRead && this.selector.type === 'prefix' && this.#unlimited.length > 0
+    const asksForOwn =
+      isAfterRead && this.selector.type === 'prefix' && this.#topicsWithoutRetention.length > 0
     const [version, named = version] = asksForOwn
       ? await Promise.all([asked, versionOf(this.#log, literally(this.#topic), undefined, signal)])
       : [await asked]
@@ -459,11 +481,13 @@ export class Basis<State> {
   }
 
   #retentionError(version: Version | undefined): ArgumentError | undefined {
-    if (this.#unlimited.length === 0) return undefined
+    if (this.#topicsWithoutRetention.length === 0) return undefined
     const retention = completenessOf(version?.removals)?.retention
     if (retention === 'none') return undefined
     const topics =
-      retention === undefined ? knownRetentions(this.#log, this.#unlimited) : this.#unlimited
+      retention === undefined
+        ? knownRetentions(this.#log, this.#topicsWithoutRetention)
+        : this.#topicsWithoutRetention
     return topics.length === 0 ? undefined : limitedHistory(topics)
   }
 
@@ -474,7 +498,7 @@ export class Basis<State> {
     return this.#tally
   }
 
-  #readOn(consistency: Consistency): EventReader {
+  #readNewer(consistency: Consistency): EventReader {
     const { throughId } = this.#tally.place
     return this.#read(consistency, throughId === 0n ? undefined : throughId + 1n)
   }
@@ -484,8 +508,8 @@ export class Basis<State> {
     return this.#log.read(this.#topicsToRead, { match, from, consistency, signal, ...unchecked })
   }
 
-  /** A place also depends on `until`, and on the own topic if that is among those of the query. */
-  get #query(): string {
+  /** What a stored place is valid for: the query, `until`, and the own topic if that is among those of the query. */
+  get #placeKey(): string {
     const until = this.#end === undefined ? '' : `\u0000${this.#end}`
     return `${readsTopic(this.selector, this.#topic) ? this.#topic : ''}\u0000${this.key}${until}`
   }
@@ -495,7 +519,7 @@ function feedOf(reader: EventReader): RemovalFeed | undefined {
   return (reader as Partial<Reader>).removals
 }
 
-function endOf(log: FoldLog, until: TimeInput, clock: Clock | undefined): Place {
+function endOf(log: FoldLog, until: TimeInput, clock: Clock | undefined): TimeKey {
   const time = exactTime('until', until, clockOf(log, clock))
   const mistake = unitMistake(time)
   if (mistake !== undefined) throw mistake

@@ -1,4 +1,7 @@
-/** Refuses commands whose state lacks events that their rule needs. These checks make no call of the log. */
+/**
+ * Refuses *blind* commands: calls of `decide` whose state lacks events that their rule needs, because of a trim, a
+ * retention, or a topic that they do not read. These checks make no call of the log.
+ */
 import type { DecidedWrite, DecisionLog, FoldLog } from '../api/decision-api.js'
 import type { EventAttributes } from '../api/event-attributes.js'
 import { type SchemaHooks, checkedNewEventKey } from '../api/wrapper-keys.js'

@@ -1,7 +1,10 @@
 /**
- * Functions with the same source text share a kept state, although they may capture different variables. To notice that
- * without a read, a few states keep some of their events. If such a state meets other function objects, both definitions
- * fold those events. If they disagree, the process warns and stops using that cache, so its results are right.
+ * Detects a `cache` that different folds share by mistake. Calls whose `initial` and `evolve` have the same source text
+ * share a cached state, although the functions may capture different variables.
+ *
+ * To notice that without a read, a few states keep a sample of their events. If a call brings other function objects
+ * for such a state, both pairs of functions fold the sample. If they disagree, the process warns and stops using that
+ * cache, so its results are right.
  */
 import type { LogEvent } from '../api/log-event.js'
 import { BoundedMap } from '../support/bounded-map.js'

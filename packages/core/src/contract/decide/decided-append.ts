@@ -42,7 +42,7 @@ export async function appendOnce(
     try {
       return await appendDecided(log, topic, write, options)
     } catch (error) {
-      // The look-up accepts more digests than a write in PostgreSQL does.
+      // In PostgreSQL, a write may refuse a key whose stored fingerprint the look-up accepts as this command's.
       const first = isKeyConflict(error) ? await firstReceipt(log, topic, options) : undefined
       if (first !== undefined) return [first]
       if (isGoetheError(error, 'GOETHE_CONFLICT')) throw error

@@ -1,6 +1,6 @@
 /**
- * Lets the decisions of one process take turns. That only saves attempts: the condition of the append keeps
- * them right, with or without a turn.
+ * A first-in, first-out lock for each query, so that the decisions of one process run one at a time. That only saves
+ * attempts: the condition of the append keeps them right, with or without the lock.
  */
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 import { ArgumentError, abortedError } from '../errors.js'
@@ -11,10 +11,10 @@ interface Waiter {
 }
 
 interface Queue {
-  /** True while the callback of the decision that has the turn is on the stack. */
+  /** True while the callback of the decision that holds the lock is on the stack. */
   isCalling: boolean
   waiters: Set<Waiter> | undefined
-  /** A new iterator for each turn would pass over all deleted entries again. */
+  /** A new iterator for each release would pass over all deleted entries again. */
   order: Iterator<Waiter, undefined> | undefined
 }
 
@@ -22,7 +22,7 @@ interface Queue {
 // two copies of this package.
 const queuesOfLog = Symbol.for('@goethe/core/decision-turns')
 
-/** The queues of one log. A queue exists only while a decision has its turn. */
+/** The queues of one log. A queue exists only while a decision holds its lock. */
 export class DecisionQueues {
   readonly #queues = new Map<string, Queue>()
 
@@ -39,7 +39,7 @@ export class DecisionQueues {
     return this.#queues.size
   }
 
-  /** Returns undefined if the turn is free. The caller has the turn unless this throws or rejects. */
+  /** Takes the lock. Returns undefined if it was free. The caller holds it unless this throws or rejects. */
   take(key: string, signal: AbortSignalLike | undefined): Promise<void> | undefined {
     if (signal?.aborted) throw abortedError(signal)
     const queue = this.#queues.get(key)
@@ -56,7 +56,7 @@ export class DecisionQueues {
     return waitIn((queue.waiters ??= new Set()), signal)
   }
 
-  /** Calls the callback of the decision that has the turn. */
+  /** Calls the callback of the decision that holds the lock. */
   call<State, Result>(key: string, callback: (state: State) => Result, state: State): Result {
     const queue = this.#queues.get(key)!
     queue.isCalling = true
@@ -67,7 +67,7 @@ export class DecisionQueues {
     }
   }
 
-  /** Gives the turn to the decision that has waited longest. */
+  /** Releases the lock to the decision that has waited longest. */
   pass(key: string): void {
     const queue = this.#queues.get(key)!
     queue.order ??= queue.waiters?.values()

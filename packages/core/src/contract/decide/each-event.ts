@@ -1,4 +1,7 @@
-/** Passes on the events of a read as they come: in bounded memory, and with turns for the event loop. */
+/**
+ * Passes the events of a read to a fold. A short read is collected first, and a long one is passed on as it comes, in
+ * bounded memory. It yields to the event loop at intervals.
+ */
 import type { LogEvent } from '../api/log-event.js'
 import type { EventReader } from '../api/read-api.js'
 import { foldSliceMs, foldedAtOnceMax, foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
@@ -23,7 +26,7 @@ export async function eachEvent(
   const rest = await ('blocks' in reader
     ? (reader as { toArray(drain: Drain): Promise<LogEvent[]> }).toArray(pace)
     : drainBatches(reader, pace))
-  // One answer of a server can have many small events.
+  // One response of a server can have many small events.
   if (rest.length > foldBufferEventsMax) await pace.take(rest)
   else if (rest.length > foldedAtOnceMax) await pace.add(rest)
   else for (const event of rest) sink.add(event)
@@ -50,7 +53,7 @@ class Pace implements Drain {
   isShort = true
   readonly #sink: EventSink
   readonly #onlyShort: boolean
-  #turnAtMs: number | undefined
+  #yieldAtMs: number | undefined
 
   constructor(sink: EventSink, onlyShort: boolean) {
     this.#sink = sink
@@ -64,11 +67,11 @@ class Pace implements Drain {
   }
 
   async add(events: readonly LogEvent[]): Promise<void> {
-    this.#turnAtMs ??= performance.now() + foldSliceMs
+    this.#yieldAtMs ??= performance.now() + foldSliceMs
     for (let at = 0; at < events.length; at++) {
-      if (at % 16 === 0 && performance.now() >= this.#turnAtMs) {
+      if (at % 16 === 0 && performance.now() >= this.#yieldAtMs) {
         await nextTurn()
-        this.#turnAtMs = performance.now() + foldSliceMs
+        this.#yieldAtMs = performance.now() + foldSliceMs
       }
       this.#sink.add(events[at]!)
     }

@@ -1,4 +1,9 @@
-/** The states that a process keeps for one log. Only copies go in and out. */
+/**
+ * The cache of folded states behind the option `cache`, one for each log. Only copies go in and out.
+ *
+ * A state may hold data of events that are redacted or deleted later, so it must not stay for ever. An embedded log
+ * reports its removals here. A client learns only of its own, so its states expire after two sweeps of a timer.
+ */
 import type { FoldOptions } from '../api/decision-api.js'
 import type { TopicSelector } from '../api/read-api.js'
 import {
@@ -23,11 +28,14 @@ import { redactionsOf } from './version.js'
 interface Kept extends Start<unknown> {
   readonly topics: CheckedTopics
   readonly bytes: number
-  /** The sweeps after which it goes. Infinity while an embedded log vouches for it. */
+  /** The sweeps after which it expires. Infinity while an embedded log has reported no trim of its topics. */
   sweepsLeft: number
 }
 
-/** A client's own erasures form a chain. Only the folds in flight hold its earlier links. */
+/**
+ * A client's own redactions and deletions form a linked list. A fold remembers the last link when it begins, and so
+ * finds the later ones. Nothing else keeps earlier links alive.
+ */
 interface Erasure {
   readonly topics: CheckedTopics
   next?: Erasure
@@ -38,6 +46,7 @@ export class KeptStates {
   readonly samples: CacheSamples = new CacheSamples()
   /** In the order of their last use. */
   readonly #states = new Map<string, Kept>()
+  /** Numbers for the wrappers of the log, and for the source texts of functions. They keep the keys short. */
   readonly #views = new WeakMap<object, number>()
   readonly #sources = new Map<string, number>()
   readonly #longQueries = new Set<string>()
@@ -124,7 +133,7 @@ export class KeptStates {
     })
   }
 
-  /** See `erasing`. */
+  /** Drops the states of topics in which this client has redacted or deleted events. */
   noteErasure(selector: TopicSelector): void {
     let topics: CheckedTopics
     try {
@@ -146,7 +155,10 @@ export class KeptStates {
     this.#stopTimer = undefined
   }
 
-  /** One state that meets the redaction of another process takes all states that include its topics with it. */
+  /**
+   * If a new state shows that another process has redacted events of its topics, this drops all states that include
+   * them.
+   */
   #noteRedactions(topics: CheckedTopics, redactions: string): void {
     const name = nameOf(topics)
     const before = this.#redactions.get(name)

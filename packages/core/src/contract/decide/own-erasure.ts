@@ -1,4 +1,7 @@
-/** Lets a client tell its kept states of its own erasures, without loading their code. */
+/**
+ * Lets a client drop the cached states of `decide` and `fold` after its own redactions and deletions, without importing
+ * the code of that cache.
+ */
 import type { TopicSelector } from '../api/read-api.js'
 
 // A property reaches through the proxies of wrappers, so these share the states and their bounds.

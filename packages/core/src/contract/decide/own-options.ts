@@ -1,4 +1,7 @@
-/** A call uses its options after it has waited. By then, the caller may have changed them for its next call. */
+/**
+ * Copies the options of `decide` and `fold`. A call uses them after it has waited, and by then the caller may have
+ * changed them for its next call.
+ */
 import type { DecideOptions } from '../api/decision-api.js'
 import type { EventQuery, EventQueryItem, ReadTopics } from '../api/read-api.js'
 

@@ -1,4 +1,7 @@
-/** How far a state has come, and what shows that the log still has its events. */
+/**
+ * The *place* of a folded state: how far it has read, and what shows that the log still has its events. A program gets
+ * it as the text `position`, which it stores with a snapshot.
+ */
 import { pointOfText } from '../arguments/history-point.js'
 import { describeValue } from '../arguments/names.js'
 import { ArgumentError } from '../errors.js'
@@ -10,19 +13,19 @@ import type { Version } from './version.js'
 export interface FoldPlace {
   count: number
   lastId: bigint
-  /** The state has all events up to this id, which may be behind the last one that matches. */
+  /** The state has all events up to this id, which may be after the last one that matches. */
   throughId: bigint
   /** The last event of the topic that decisions append to. */
   ownId: bigint
   /**
-   * The head is a start of the events that has one of each of their topics. Events go only from the start of a topic,
-   * so a log that still has the head has all of them.
+   * The *head* is the state's first events, up to the first one of each of their topics. Events go only from the start
+   * of a topic, so a log that still has the head has all events of the state.
    */
   headCount: number
   headId: bigint
   /** Some topics of the head, if the query has several. An event of any other topic extends the head. */
   headTopics: readonly string[] | undefined
-  /** The version of the log for which the state is right, if it is known. */
+  /** The log's version of removals for which the state is right, if it is known. */
   version: Version | undefined
 }
 
@@ -52,13 +55,13 @@ export function positionOf(place: FoldPlace, query: string): string {
     version?.point,
     version?.removals,
   ]
-  return sealed(fields.join('_'), query)
+  return withChecksum(fields.join('_'), query)
 }
 
 /** Throws ArgumentError unless `positionOf` has made the text for this query. */
 export function placeOf(position: unknown, query: string): FoldPlace {
   const text = typeof position === 'string' ? position.slice(0, position.lastIndexOf('_')) : ''
-  if (sealed(text, query) !== position) {
+  if (withChecksum(text, query) !== position) {
     throw new ArgumentError(
       "'snapshot.position' must come from a result with the same topic, 'in', 'match' and 'until'; " +
         `got ${describeValue(position)}`,
@@ -78,6 +81,6 @@ export function placeOf(position: unknown, query: string): FoldPlace {
   }
 }
 
-function sealed(text: string, query: string): string {
+function withChecksum(text: string, query: string): string {
   return `${text}_${contentHash(bytesOfText(text + query)).toString(16)}`
 }

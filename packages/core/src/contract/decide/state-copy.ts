@@ -4,7 +4,7 @@ import { isBytes } from '../support/kinds.js'
 
 type Fields = Record<PropertyKey, unknown>
 
-/** Throws ArgumentError for a state that is more than data. Shared parts and circles stay as they are. */
+/** Throws ArgumentError for a state that is more than data. Shared references and cycles stay as they are. */
 export function copyState<State>(state: State): { state: State; bytes: number } {
   const copies = new Map<object, object>()
   let bytes = 0
@@ -13,7 +13,7 @@ export function copyState<State>(state: State): { state: State; bytes: number } 
     if (typeof value === 'function') throw notData('a function')
     if (typeof value !== 'object' || value === null) return value
     let copy = copies.get(value)
-    if (copy === undefined) copies.set(value, (copy = shellOf(value)))
+    if (copy === undefined) copies.set(value, (copy = newObjectLike(value)))
     return copy
   }
   const root = copyOf(state) as State
@@ -39,7 +39,7 @@ export function copyState<State>(state: State): { state: State; bytes: number } 
   return { state: root, bytes }
 }
 
-function shellOf(value: object): object {
+function newObjectLike(value: object): object {
   const prototype = Object.getPrototypeOf(value) as object | null
   if (prototype === null) return Object.create(null) as object
   // Names also fit the objects of another realm, as test runners have them.

@@ -1,4 +1,8 @@
-/** Folds events into a state, and notes which events these were. */
+/**
+ * Folds events into a state, for `decide` and `fold`. It also keeps the state's *place*: how far it has read, and its
+ * *head*, which is its first events up to the first one of each topic. With those, a caller can check later that no
+ * trim has taken any of the events.
+ */
 import type { FoldOptions } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { checkQuery } from '../arguments/event-query.js'
@@ -7,7 +11,7 @@ import { ArgumentError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
 import { isPromise } from '../support/kinds.js'
 import { headTopicsMax } from '../tuning.js'
-import { type Place, placeAt } from '../time/places.js'
+import { type Place as TimeKey, placeAt } from '../time/places.js'
 import { trimmedHistory } from './blind-commands.js'
 import type { Sample } from './cache-samples.js'
 import { type FoldPlace, firstPlace } from './place.js'
@@ -31,11 +35,14 @@ export class Tally<State> {
   trimmedTopic: string | undefined
   /** After `watchStarts`: true if a topic is trimmed that seems to have only dead letters of the others. */
   hasTrimmedCopies = false
+  /** The topic to which the decision appends. */
   readonly #topic: string
   readonly #selector: CheckedTopics
   readonly #options: FoldOptions<State>
-  /** Later events count for the place, so that it tells of removals as usual, but not for the state. */
-  readonly #end: Place | undefined
+  /**
+   * The option `until`. Later events count for the place, so that it tells of removals as usual, but not for the state.
+   */
+  readonly #end: TimeKey | undefined
   #state: State
   #failure: { error: unknown } | undefined
   #headTopics: Set<string> | undefined
@@ -45,7 +52,7 @@ export class Tally<State> {
     topic: string,
     selector: CheckedTopics,
     options: FoldOptions<State>,
-    end: Place | undefined,
+    end: TimeKey | undefined,
     start?: Start<State>,
   ) {
     this.#end = end
@@ -56,7 +63,10 @@ export class Tally<State> {
     this.#state = start === undefined ? checkState('initial', options.initial()) : start.state
   }
 
-  /** Throws the error of `evolve`. That waits until here, because a torn read may have caused it. */
+  /**
+   * Throws the error of `evolve`. It is kept until here, because a gap that a concurrent trim has left may have caused
+   * it.
+   */
   get state(): State {
     if (this.#failure !== undefined) throw this.#failure.error
     return this.#state

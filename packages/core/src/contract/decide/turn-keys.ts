@@ -1,4 +1,7 @@
-/** Names the queues in which decisions wait. No name of a topic and no label has a control character. */
+/**
+ * Turns queries into strings, which are the keys of the locks and the cached states of decisions. Control characters
+ * separate the parts, because no topic, type or tag has one.
+ */
 import type { LogEvent } from '../api/log-event.js'
 import type { EventQuery, EventQueryItem, ReadTopics } from '../api/read-api.js'
 

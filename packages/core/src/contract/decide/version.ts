@@ -1,4 +1,7 @@
-/** Asks a log whether events have gone from some topics. Each engine gives its own answers. */
+/**
+ * Asks a log whether events have gone from some topics. Its response is a *version*: a token to compare with a later
+ * one. Each engine makes its own tokens.
+ */
 import { type AbortSignalLike, unlessAborted } from '../api/abort-signal.js'
 import type { FoldLog } from '../api/decision-api.js'
 import type { ReadTopics } from '../api/read-api.js'
@@ -6,7 +9,9 @@ import { abortedError } from '../errors.js'
 import { trimmedMark } from '../history/completeness.js'
 
 export interface Version {
+  /** The point in the log's history. */
   readonly point: string
+  /** Changes when the topics lose events. The text before its first '.' stands for their redactions. */
   readonly removals: string
   /** Whether the log has gone through the point of the version before. */
   readonly includes?: boolean | undefined
@@ -28,7 +33,7 @@ export async function versionOf(
 /**
  * What may have happened between two versions:
  *
- * - `trim`: topics have lost their first events, or all. Another member or opening also gives this answer.
+ * - `trim`: topics have lost their first events, or all. Another member, or a reopened log, gives this too.
  * - `any`: also redactions.
  * - `history`: the log is another one.
  */
