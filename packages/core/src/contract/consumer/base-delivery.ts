@@ -20,7 +20,7 @@ export type SettlingAction =
 
 /** Hears once that a delivery has ended. */
 export interface DeliveryHolder {
-  ended(place: number): void
+  ended(index: number): void
 }
 
 const ack: SettlingAction = { action: 'ack' }
@@ -32,7 +32,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   #hasEnded = false
   #isGivenUp = false
   #holder: DeliveryHolder | undefined
-  #place = 0
+  #index = 0
   // Properties instead of methods, so that `const { event, ack } = delivery` works.
   readonly ack = (): Promise<void> => this.#settle(ack)
   readonly nack = async (options: NackOptions = {}): Promise<void> => {
@@ -75,10 +75,10 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   }
 
   /** Tells the holder when the delivery ends, or at once if it has ended. */
-  holdIn(holder: DeliveryHolder, place: number): void {
+  holdIn(holder: DeliveryHolder, index: number): void {
     this.#holder = holder
-    this.#place = place
-    if (this.#hasEnded) holder.ended(place)
+    this.#index = index
+    if (this.#hasEnded) holder.ended(index)
   }
 
   /** Gets each action of the program, also a repeated or late one. Resolves when the log has stored it. */
@@ -94,7 +94,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   #end(): boolean {
     if (this.#hasEnded) return false
     this.#hasEnded = true
-    this.#holder?.ended(this.#place)
+    this.#holder?.ended(this.#index)
     return true
   }
 }

@@ -3,7 +3,7 @@ import { describeTopics } from '../arguments/cursor-topics.js'
 import { limitedValuesMax } from '../limits.js'
 import { warningText } from '../warnings/warn.js'
 
-/** The texts name only the consumer's own topics, because its caller may have no right to know of others. */
+/** The texts name only the consumer's own topics, because its caller may have no permission to know of others. */
 export function startedTooLateWarning(consumer: string, topics: string): string {
   return warningText(
     'GOETHE_STARTS_ANEW',

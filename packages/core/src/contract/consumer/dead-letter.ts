@@ -60,7 +60,10 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
   }
 }
 
-/** Keeps a letter that goes in a circle from growing. An erasure of a topic finds it by its first origin there. */
+/**
+ * The origins of an event that was a dead letter before. They are limited, so that a letter that fails again and again
+ * does not grow. The first origin in each topic stays, because an erasure of that topic finds the letter by it.
+ */
 function keptOrigins(event: LogEvent): DeadLetterOrigin | undefined {
   const origins = originsOf(event)
   if (origins.length === 0) return undefined

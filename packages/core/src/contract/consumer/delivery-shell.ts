@@ -1,7 +1,7 @@
 import type { GoetheError } from '../errors.js'
 import { BaseDelivery, type SettlingAction, deliveryEndedError } from './base-delivery.js'
 
-/** The deliveries on which the program of an ordered consumer still works. */
+/** The deliveries on which the program of a consumer with `orderBy` still works. */
 interface BusyDeliveries {
   renew(delivery: DeliveryShell): void
   delete(delivery: DeliveryShell): void

@@ -2,7 +2,7 @@ import type { Delivery, NackOptions, PostponeOptions } from '../api/consumer-api
 import type { LogEvent } from '../api/log-event.js'
 import { checkNack, checkPostpone } from './consumer-options.js'
 import { LazySignal } from './lazy-signal.js'
-import type { HandlerTurn } from './running-handlers.js'
+import type { HandlerLock } from './running-handlers.js'
 
 /** The loop of `run`, as its deliveries see it. */
 export interface HandlerOwner {
@@ -20,7 +20,7 @@ export class HandledDelivery extends LazySignal implements Delivery {
   #settlement: Promise<void> | undefined
   readonly #delivery: Delivery
   readonly #owner: HandlerOwner
-  readonly #turn: HandlerTurn | undefined
+  readonly #lock: HandlerLock | undefined
   // Properties instead of methods, so that `(event, { ack }) => …` works.
   readonly extend = (): void => this.#owner.extend(this.#delivery)
   readonly ack = (): Promise<void> => {
@@ -31,13 +31,13 @@ export class HandledDelivery extends LazySignal implements Delivery {
   readonly postpone = (options: PostponeOptions): Promise<void> =>
     this.#note(this.#postpone(options))
 
-  constructor(delivery: Delivery, owner: HandlerOwner, turn: HandlerTurn | undefined) {
+  constructor(delivery: Delivery, owner: HandlerOwner, lock: HandlerLock | undefined) {
     super()
     this.event = delivery.event
     this.attempt = delivery.attempt
     this.#delivery = delivery
     this.#owner = owner
-    this.#turn = turn
+    this.#lock = lock
   }
 
   /** What the first valid call of `ack`, `nack` or `postpone` has returned. */
@@ -71,6 +71,6 @@ export class HandledDelivery extends LazySignal implements Delivery {
 
   #settle(): void {
     this.isSettled = true
-    this.#turn?.end()
+    this.#lock?.end()
   }
 }

@@ -3,20 +3,20 @@ import type { BaseDelivery, DeliveryHolder } from './base-delivery.js'
 
 /** The deliveries that a program's own loop has received and not settled. `close({ timeoutMs })` waits for them. */
 export class HeldDeliveries implements DeliveryHolder {
-  /** Each delivery knows its place here, which costs less than a Set. */
-  readonly #places: (BaseDelivery | undefined)[] = []
+  /** Each delivery knows its index here, which costs less than a Set. */
+  readonly #deliveries: (BaseDelivery | undefined)[] = []
   readonly #free: number[] = []
   readonly #waiting: (() => void)[] = []
 
   add(delivery: BaseDelivery): void {
-    const place = this.#free.pop() ?? this.#places.length
-    this.#places[place] = delivery
-    delivery.holdIn(this, place)
+    const index = this.#free.pop() ?? this.#deliveries.length
+    this.#deliveries[index] = delivery
+    delivery.holdIn(this, index)
   }
 
-  ended(place: number): void {
-    this.#places[place] = undefined
-    this.#free.push(place)
+  ended(index: number): void {
+    this.#deliveries[index] = undefined
+    this.#free.push(index)
     while (this.#waiting.length > 0 && this.#isEmpty) this.#waiting.pop()!()
   }
 
@@ -27,10 +27,10 @@ export class HeldDeliveries implements DeliveryHolder {
 
   /** Aborts all deliveries; see `BaseDelivery.giveUp`. */
   giveUp(reason: GoetheError, maxAttempts?: number): void {
-    for (const delivery of this.#places) delivery?.giveUp(reason, maxAttempts)
+    for (const delivery of this.#deliveries) delivery?.giveUp(reason, maxAttempts)
   }
 
   get #isEmpty(): boolean {
-    return this.#free.length === this.#places.length
+    return this.#free.length === this.#deliveries.length
   }
 }

@@ -1,4 +1,7 @@
-/** Keeps a new consumer from joining its log before the future time of its option `from`; see future-starts.ts. */
+/**
+ * Keeps a new consumer from joining its log before the future time of its option `from`. A stored position cannot be
+ * ahead of the log, so a consumer that joined now would begin at the end, and get events from before that time.
+ */
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { ConsumerOptions } from '../api/consumer-api.js'
 import { startWait } from '../api/wait.js'

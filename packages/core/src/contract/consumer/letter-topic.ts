@@ -1,6 +1,7 @@
 /**
- * The topic that gets the dead letters of a consumer without the option `deadLetter`. It is a part of its source, unless
- * somebody has given it other limits or lifted its retention. Two values of `count` that no topic reaches serve as marks.
+ * The topic that gets the dead letters of a consumer without the option `deadLetter`. It *follows* its source, the
+ * topic of the failed events: the source's trims and retention remove its letters too. That ends if somebody gives it
+ * other limits or lifts its retention. Two values of a retention's `count` that no topic reaches mark these cases.
  */
 import type { BasicLogApi } from '../api/api.js'
 import type { Retention } from '../api/topic-api.js'

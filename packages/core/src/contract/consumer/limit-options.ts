@@ -23,7 +23,7 @@ export interface CheckedLimitEach extends LimitNumbers {
   readonly by: string
 }
 
-/** True for a worker with either kind of limit. It prefetches nothing, because each event that it holds uses a place. */
+/** True for a worker with either kind of limit. It prefetches nothing, because each event that it holds uses a slot. */
 export function hasLimit({
   limit,
   limitEach,

@@ -40,10 +40,10 @@ export class OpenWorkers {
     mayInherit: boolean,
   ): () => void {
     const byTopics = this.#byName.get(consumer) ?? new Map<string, Set<OpenWorker>>()
-    const rival = mayInherit ? overlapping(byTopics, topic) : undefined
-    if (rival !== undefined) {
+    const otherTopics = mayInherit ? overlapping(byTopics, topic) : undefined
+    if (otherTopics !== undefined) {
       throw new ArgumentError(
-        `Consumer '${consumer}' of ${describeTopics(topic)} would wait for the open worker with that name of ${describeTopics(rival)}, ` +
+        `Consumer '${consumer}' of ${describeTopics(topic)} would wait for the open worker with that name of ${describeTopics(otherTopics)}, ` +
           "because they share a topic. Give them different names, close the first one, or pass 'inheritProgress: false' to both",
       )
     }

@@ -9,44 +9,48 @@ import { workerReturnMs } from '../limits.js'
 import { OpenWorkers } from './open-workers.js'
 import { orderKeysOf } from './order-keys.js'
 
-/** The place of a handler among those with the same event or the same order. */
-export interface HandlerTurn {
+/**
+ * A handler's lock on its event, or on the event's values of `orderBy`. Handlers get it in the order of their requests.
+ */
+export interface HandlerLock {
   /** Resolves when the handlers before it have ended; undefined if there are none. */
   readonly ready: Promise<unknown> | undefined
   /** Lets the next ones begin. Idempotent. */
   end(): void
 }
 
-interface Place {
+interface QueueEntry {
   isOver: boolean
   readonly next: (() => void)[]
 }
 
 export class RunningHandlers {
   readonly workers: OpenWorkers = new OpenWorkers()
-  /** The last place of each lane of each consumer. */
-  readonly consumers = new Map<string, Map<string | bigint, Place>>()
+  /**
+   * For each consumer, the last handler in each queue. A queue's key is a value of `orderBy`, or else an event's id.
+   */
+  readonly consumers = new Map<string, Map<string | bigint, QueueEntry>>()
 
   /** `consumer` names the consumer with its topics. */
-  enter(consumer: string, event: LogEvent, orderBy: string | undefined): HandlerTurn {
+  enter(consumer: string, event: LogEvent, orderBy: string | undefined): HandlerLock {
     let last = this.consumers.get(consumer)
     if (last === undefined) this.consumers.set(consumer, (last = new Map()))
     const ordered = orderBy === undefined ? undefined : orderKeysOf(event, orderBy)
-    const lanes = ordered?.length ? new Set(ordered) : [event.id]
-    const place: Place = { isOver: false, next: [] }
+    const keys = ordered?.length ? new Set(ordered) : [event.id]
+    const entry: QueueEntry = { isOver: false, next: [] }
     let waits: Promise<void>[] | undefined
-    for (const lane of lanes) {
-      const before = last.get(lane)
+    for (const key of keys) {
+      const before = last.get(key)
       if (before !== undefined) (waits ??= []).push(new Promise((go) => before.next.push(go)))
-      last.set(lane, place)
+      last.set(key, entry)
     }
     const ready = waits && Promise.all(waits)
     const leave = (): void => {
-      if (place.isOver) return
-      place.isOver = true
-      for (const lane of lanes) if (last.get(lane) === place) last.delete(lane)
+      if (entry.isOver) return
+      entry.isOver = true
+      for (const key of keys) if (last.get(key) === entry) last.delete(key)
       if (last.size === 0) this.consumers.delete(consumer)
-      for (const go of place.next) go()
+      for (const go of entry.next) go()
     }
     // A handler that gives up its wait must not let the next one pass those before it.
     return { ready, end: ready === undefined ? leave : () => void ready.then(leave) }
@@ -73,6 +77,6 @@ export async function waitForHandlers(handlers: RunningHandlers, clock: Clock): 
 }
 
 function handlersEnded({ consumers }: RunningHandlers): Promise<unknown> {
-  const places = [...consumers.values()].flatMap((lanes) => [...lanes.values()])
-  return Promise.all(places.map(({ next }) => new Promise<void>((go) => next.push(go))))
+  const entries = [...consumers.values()].flatMap((last) => [...last.values()])
+  return Promise.all(entries.map(({ next }) => new Promise<void>((go) => next.push(go))))
 }

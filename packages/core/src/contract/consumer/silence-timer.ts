@@ -1,6 +1,7 @@
 /**
- * A blocked process hears no worker, and afterwards runs its timers before it reads its sockets. So the timeouts of
- * workers pass in steps, and a stall of any length costs one step.
+ * A timer for the timeouts of workers that does not fire only because this process has stalled. A blocked process hears
+ * no worker, and afterwards runs its timers before it reads its sockets. So the timeout passes in steps, and a stall of
+ * any length costs one step.
  */
 import type { Clock } from '../clock.js'
 import { silenceSteps } from '../tuning.js'

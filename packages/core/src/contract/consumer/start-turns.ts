@@ -1,8 +1,8 @@
 import { nextTurn } from '../support/next-turn.js'
 
 /**
- * Lets the jobs of one worker count their attempts one after the other. If several shared that step, the first one could
- * crash the process, and the others would lose an attempt without having begun.
+ * A lock under which the jobs of one worker store that their attempt begins, one after the other. If several shared
+ * that write, the first one could crash the process, and the others would lose an attempt without having begun.
  */
 export class StartTurns {
   #last: Promise<unknown> | undefined
@@ -12,7 +12,10 @@ export class StartTurns {
     return this.#last !== undefined
   }
 
-  /** Calls `count` once the earlier jobs have begun, which they do in the turn of the event loop in which theirs ends. */
+  /**
+   * Calls `count`, which stores the attempt, once the earlier jobs have begun. A job begins in the same turn of the
+   * event loop in which its count ends.
+   */
   async run(count: () => Promise<unknown>): Promise<void> {
     const counted = this.#last?.then(nextTurn).then(count) ?? count()
     const last = (this.#last = counted.catch(() => undefined))

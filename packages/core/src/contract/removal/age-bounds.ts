@@ -3,7 +3,9 @@
  * after its arrival, or for the age if that is shorter, so that a backfill does not vanish before anybody has seen it.
  */
 
-/** An event is too old if it is within `throughId` or within `late`. */
+/**
+ * An event is too old if it is within `throughId`, or within `late`, which covers events that arrived after their time.
+ */
 export interface AgeBounds {
   /** Neither the id nor the time of the event is above this. While ids are ahead of the clock, it is no time. */
   readonly throughId: bigint

@@ -1,6 +1,8 @@
 /**
- * Release 0.14 kept a late event for the whole age of its retention, counted from its arrival. An upgrade can therefore remove
- * events earlier, so it counts as their arrival. During that day, the log names their topics.
+ * Warns of *backfills*, events that arrived more than a day after their time, which retention will remove earlier after
+ * an upgrade. Release 0.14 counted their age from their arrival, and this release counts it from their time.
+ *
+ * The upgrade counts as their arrival, so they stay for one more day. During that day, the log names their topics.
  */
 import type { BasicLogApi } from '../api/api.js'
 import type { LogEvent } from '../api/log-event.js'

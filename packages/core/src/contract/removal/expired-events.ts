@@ -61,7 +61,7 @@ export async function redactExpired(
   }
 }
 
-/** The way of one topic from its stored progress to today's. */
+/** One day's redactions in one topic, from its stored progress to today's goal. */
 class Expiry {
   readonly #topic: ExpiringTopic
   readonly #goal: ExpiryProgress

@@ -1,6 +1,7 @@
 /**
- * Remembers when an open log has set its holds, so that it does not call a new hold an unmoved one. The stored cursor
- * cannot tell: its time is that of its position, and every release takes a time of 0 for a cursor without one.
+ * Remembers when an open log has set its holds, so that it does not warn of a new hold as one that nobody has moved for
+ * days. The stored cursor cannot tell: its time is that of its position, and every release takes a time of 0 for a
+ * cursor without one.
  */
 import { BoundedMap } from '../support/bounded-map.js'
 

@@ -1,7 +1,10 @@
 import type { RedactOptions } from '../api/upkeep-api.js'
 import { ArgumentError, GoetheError } from '../errors.js'
 
-/** Over gRPC, such a server misses the reason or the query. Over HTTP, it misses the query or finds an unknown field. */
+/**
+ * The messages of a server of release 0.14. Over gRPC, it misses the reason or the query. Over HTTP, it misses the
+ * query or finds an unknown field.
+ */
 const refusal =
   /'reason' must be|The field 'match'|'match'.* required|required.*'match'|'(?:since|until)'/
 

@@ -1,6 +1,7 @@
 /**
- * Refuses a redaction without `keepTags` that would take tags of which its caller may not have thought, such as the course
- * of a student's booking, or the other account of a transfer. The rules that rest on them would lapse for good, and only the caller knows which are personal.
+ * Refuses a redaction without `keepTags` that would take tags of which its caller may not have thought, such as the
+ * course of a student's booking, or the other account of a transfer. The rules that rest on them would lapse for good,
+ * and only the caller knows which are personal.
  */
 import type { CheckedQuery } from '../arguments/event-query.js'
 import { ArgumentError } from '../errors.js'

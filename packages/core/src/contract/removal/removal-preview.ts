@@ -21,6 +21,7 @@ export interface RemovalPlan {
   readonly heldBy: string | undefined
   /** For a trim by time, or an age: the events before this time are too old. */
   readonly before: bigint | undefined
+  /** True if the id of each event of the topic tells its time. */
   readonly isInOrder: boolean
   /** The default dead letters up to this id go too. It is 0 if none does. */
   readonly lastLetterId: bigint
@@ -36,8 +37,8 @@ export async function previewOf(
 ): Promise<RemovalPreview> {
   const read: Read = (options) => log.read(literally(topic), { ...options, skipTrimmed: true })
   const description = await log.describe(topic)
-  const { count, last } = await startOf(log, description, throughId)
-  const due = dueId > throughId ? await startOf(log, description, dueId) : { count }
+  const { count, last } = await countThrough(log, description, throughId)
+  const due = dueId > throughId ? await countThrough(log, description, dueId) : { count }
   const delayedCount = due.count - count
   const keptCount = description.count - count
   const [earliestTime, latestTime] =
@@ -55,12 +56,12 @@ export async function previewOf(
     delayedCount,
     heldBy: delayedCount > 0 ? heldBy : undefined,
     leavesOlder: !isInOrder && before !== undefined && (await hasOlder(read, before, dueId)),
-    deadLetterCount: letters ? (await startOf(log, letters, lastLetterId)).count : 0,
+    deadLetterCount: letters ? (await countThrough(log, letters, lastLetterId)).count : 0,
   }
 }
 
 /** The number of a topic's events up to an id, and the last of them. */
-async function startOf(
+async function countThrough(
   log: PreviewedLog,
   { topic, first, last: end }: TopicDescription,
   throughId: bigint,

@@ -61,7 +61,7 @@ export async function warnOfUnmovedHolds(
       )
     }
   } catch (error) {
-    // The cleanup must go on, although its caller may lack the right to see a cursor.
+    // The cleanup must go on, although its caller may lack permission to see a cursor.
     if (!isGoetheError(error)) throw error
   }
 }
