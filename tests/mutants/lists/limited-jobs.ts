@@ -22,8 +22,8 @@ export const mutants: Mutant[] = [
     name: 'a limit has one place too many',
     promise: 'Limits hold',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
-    before: 'this.#concurrency - this.#placesInUse,',
-    after: 'this.#concurrency - this.#placesInUse + 1,',
+    before: 'this.#concurrency - this.#slotsInUse,',
+    after: 'this.#concurrency - this.#slotsInUse + 1,',
     ...conformance('limit of concurrency all workers'),
   },
   {
@@ -62,8 +62,8 @@ export const mutants: Mutant[] = [
     name: 'a limited delivery leaves before its start is stored',
     promise: 'Limits hold',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
-    before: 'answerAfter(stored)',
-    after: 'answerAfter(Promise.resolve())',
+    before: 'resolveAfter(stored)',
+    after: 'resolveAfter(Promise.resolve())',
     ...stored,
   },
   {

@@ -146,8 +146,8 @@ export const mutants: Mutant[] = [
     name: 'an event with two keys waits for only one of them',
     promise: 'Ordered consumers keep the order',
     file: 'packages/core/src/level/plugins/consumer/waiting/lanes.ts',
-    before: 'return places.every(',
-    after: 'return places.some(',
+    before: 'return nodes.every(',
+    after: 'return nodes.some(',
     tests: ['packages/core/src/level/plugins/consumer/waiting/lanes.test.ts'],
   },
   {

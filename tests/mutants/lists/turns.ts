@@ -79,8 +79,8 @@ export const mutants: Mutant[] = [
     name: 'a value has one place too many',
     promise: 'Limits hold',
     file: `${consumer}/limits/value-limits.ts`,
-    before: 'places >= this.#concurrency',
-    after: 'places > this.#concurrency',
+    before: 'slots >= this.#concurrency',
+    after: 'slots > this.#concurrency',
     ...conformance('limitEach of concurrency each value'),
   },
   {

@@ -5,6 +5,9 @@
  * is not acknowledged; acknowledgements beyond it are stored as ranges. One change of the cursor
  * stores many acknowledgements: those that arrive during a commit go with the next one.
  * `group-deliveries.ts` shows the states of an event.
+ *
+ * An *instance* is one worker as the group sees it, and its *program* is the user's code with the handlers, which may
+ * run in another process. A `Lease` is one delivery. An event is *settled* once it needs no further delivery.
  */
 import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { CursorTopics } from '../../../contract/arguments/cursor-topics.js'
@@ -260,9 +263,9 @@ export class ConsumerGroup {
   }
 
   /** Like `take`, for a worker with a limit. Some of the deliveries may have ended already. */
-  takePlaces(instance: GroupInstance, countMax: number): Promise<Lease[]> {
+  takeSlots(instance: GroupInstance, countMax: number): Promise<Lease[]> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
-    // `from: 'end'` must not wait for a free place.
+    // `from: 'end'` must not wait for a free slot.
     this.#source.start(this.#cursor)
     return this.limits.ask(instance, countMax)
   }
@@ -325,9 +328,9 @@ export class ConsumerGroup {
 
   /** How many events the worker gets at a time. If only a few are left, all workers should end up with as many. */
   #shareOf(instance: GroupInstance): number {
-    if (instance.inFlight === 0) instance.hasRival = false
+    if (instance.inFlight === 0) instance.isCompeting = false
     // The others were busy or gone when the events came, so their shares would only wait.
-    if (!instance.hasRival) return deliveriesPerTurn
+    if (!instance.isCompeting) return deliveriesPerTurn
     const { readyCount } = this.#source
     const all = this.#unsettled.leaseCount + readyCount
     const lacking = Math.ceil(all / this.#instances.size) - instance.inFlight

@@ -1,3 +1,10 @@
+/**
+ * Keeps one `ConsumerGroup` for each consumer that has workers in this log, and passes redactions, removals and the
+ * log's end on to them. A group's `name` is the name of its topics and that of its consumer, with a colon between them.
+ *
+ * To *inherit* means that a consumer continues from the cursors that its name had with other topics. That consumer is
+ * the *heir*; see `position/inheritance.ts`.
+ */
 import type { LimitDescription, RunningEvent } from '../../../contract/api/consumer-api.js'
 import { matchesEvent } from '../../../contract/arguments/event-match.js'
 import type { CursorTopics } from '../../../contract/arguments/cursor-topics.js'
@@ -12,7 +19,7 @@ import type { GoetheError } from '../../../contract/errors.js'
 import type { InstanceOptions } from '../../../contract/consumer/consumer-options.js'
 import type { WatchedConsumer } from './idle-watcher.js'
 import type { Heir, RunningWorkers } from './position/inheritance.js'
-import { InheritanceTurns } from './position/inheritance-turns.js'
+import { InheritanceLock } from './position/inheritance-lock.js'
 import { RunningHandlers, waitForHandlers } from '../../../contract/consumer/running-handlers.js'
 import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { CheckedPosition } from '../../../contract/arguments/position.js'
@@ -41,14 +48,16 @@ export interface GroupsContext extends Omit<
 export class ConsumerGroups implements RunningWorkers {
   readonly handlers = new RunningHandlers()
   readonly errors = new AttemptErrors()
-  readonly turns = new InheritanceTurns()
+  readonly inheritanceLock = new InheritanceLock()
   readonly #context: GroupsContext
   readonly #groups = new Map<string, ConsumerGroup>()
   /** The last writes of groups that have ended. */
   readonly #endings = new Map<string, Promise<unknown>>()
   /** Groups that only look at the cursor of a consumer without instances, with the name of that consumer. */
   readonly #previews = new Map<ConsumerGroup, string>()
-  /** The last inheritance of each consumer. A preview that has made way may still be moving dead letters. */
+  /**
+   * The last inheritance of each consumer. A preview that a real group has replaced may still be moving dead letters.
+   */
   readonly #inheritances = new Map<string, Promise<void>>()
   /** Wake the groups that wait for the workers of others to stop. */
   readonly #endWaits: (() => void)[] = []
@@ -63,12 +72,12 @@ export class ConsumerGroups implements RunningWorkers {
     if (this.#closed !== undefined) throw this.#closed
     const { name: topic } = topics
     const name = `${topic}:${consumer}`
-    const known = this.#groups.get(name)
-    if (known !== undefined && known.failure === undefined) return known
+    const existing = this.#groups.get(name)
+    if (existing !== undefined && existing.failure === undefined) return existing
     const context: GroupContext = {
       ...this.#context,
       inherit: (heir) => this.#inherit(group, heir),
-      isInheriting: () => this.turns.isRunning(consumer),
+      isInheriting: () => this.inheritanceLock.isRunning(consumer),
       onFull: (inFlight, retries) => {
         this.#context.onFull({ topic, consumer, held: inFlight, retries })
       },
@@ -106,8 +115,8 @@ export class ConsumerGroups implements RunningWorkers {
     const name = `${topics.name}:${consumer}`
     while (this.#endings.has(name) && !this.#groups.has(name)) await this.#endings.get(name)
     if (this.#closed !== undefined) throw this.#closed
-    const known = this.#groups.get(name)
-    if (known !== undefined) return { group: known, release: async () => undefined }
+    const existing = this.#groups.get(name)
+    if (existing !== undefined) return { group: existing, release: async () => undefined }
     const context: GroupContext = {
       ...this.#context,
       // The group also reads for the queries in the stored cursor.
@@ -121,7 +130,7 @@ export class ConsumerGroups implements RunningWorkers {
         if (heir.asks || from.type !== 'start') await this.#inherit(group, heir)
         else heir.claim()
       },
-      isInheriting: () => this.turns.isRunning(consumer),
+      isInheriting: () => this.inheritanceLock.isRunning(consumer),
       onEnd: () => {
         this.#previews.delete(group)
         this.#noteEnd()
@@ -181,7 +190,7 @@ export class ConsumerGroups implements RunningWorkers {
     return this.#groups.get(name)?.limitsEach ?? []
   }
 
-  areAt(topics: string, consumer: string): boolean {
+  areActive(topics: string, consumer: string): boolean {
     const name = `${topics}:${consumer}`
     return this.#groups.get(name)?.hasCursor === true || this.#endings.has(name)
   }
@@ -243,7 +252,7 @@ export class ConsumerGroups implements RunningWorkers {
   async close(reason: GoetheError): Promise<void> {
     this.#closed = reason
     const groups = [...this.#groups.values(), ...this.#previews.keys()]
-    // The limits go first, because they store the places that the groups are about to free.
+    // The limits go first, because they store the slots that the groups are about to free.
     await Promise.all([this.#context.limits.close(), ...groups.map((group) => group.end(reason))])
   }
 
@@ -252,12 +261,12 @@ export class ConsumerGroups implements RunningWorkers {
     const isOver = (): boolean => group.failure !== undefined
     const name = `${heir.topics.name}:${heir.consumer}`
     const inherit = (): Promise<void> => this.#context.inherit(this, { isOver, ...heir })
-    const turn = this.#inheritances.get(name)?.then(inherit, inherit) ?? inherit()
-    this.#inheritances.set(name, turn)
+    const inheritance = this.#inheritances.get(name)?.then(inherit, inherit) ?? inherit()
+    this.#inheritances.set(name, inheritance)
     try {
-      await turn
+      await inheritance
     } finally {
-      if (this.#inheritances.get(name) === turn) this.#inheritances.delete(name)
+      if (this.#inheritances.get(name) === inheritance) this.#inheritances.delete(name)
     }
     if (isOver()) throw group.failure as Error
   }

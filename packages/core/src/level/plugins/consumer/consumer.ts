@@ -1,3 +1,8 @@
+/**
+ * The object that `log.consume` returns in an embedded log: one worker. It joins the `ConsumerGroup` of its name when
+ * it first asks for an event, and wraps the group's leases as deliveries. A server uses one such object for each remote
+ * worker. The worker's *program* is the user's code with the handlers, wherever that runs.
+ */
 import { type AbortSignalLike, onAbort } from '../../../contract/api/abort-signal.js'
 import type { Delivery } from '../../../contract/api/consumer-api.js'
 import type { Clock } from '../../../contract/clock.js'
@@ -94,7 +99,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     const { group, instance } = joined
     instance.isRemote = true
     const hasLimit = this.#settings.limit !== undefined
-    let leases = hasLimit ? await this.#takePlaces(countMax) : group.takeReady(instance, countMax)
+    let leases = hasLimit ? await this.#takeSlots(countMax) : group.takeReady(instance, countMax)
     if (leases.length === 0) {
       if (hasLimit) return []
       const lease = await this.#unlessClosed(group.take(instance))
@@ -149,7 +154,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       const lease =
         this.#settings.limit === undefined
           ? (group.takeReady(instance, 1)[0] ?? (await this.#unlessClosed(group.take(instance))))
-          : (await this.#takePlaces(1))[0]
+          : (await this.#takeSlots(1))[0]
       if (lease === undefined) return { done: true, value: undefined }
       if (lease.startStored && (await this.#afterStoredStarts(group, [lease])).length === 0)
         continue
@@ -174,8 +179,8 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     waitForRetries: boolean,
     signal: AbortSignalLike | undefined,
   ): Promise<void> {
-    const own = this.#settings.signal
-    if (own?.aborted) throw abortedError(own)
+    const workerSignal = this.#settings.signal
+    if (workerSignal?.aborted) throw abortedError(workerSignal)
     if (this.#closed) throw consumerClosedError()
     const joined = this.#joined
     if (joined !== undefined) return joined.group.idle(joined.instance, waitForRetries, signal)
@@ -183,7 +188,10 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     await this.#watcher.idle(waitForRetries, signal)
   }
 
-  /** Resolves when the job may begin. Those of a batch begin together, so they share their write. */
+  /**
+   * Counts the attempt, and resolves when the job may begin. The jobs of a batch begin together, so they share their
+   * write.
+   */
   #count({ deliveries }: ConsumerGroup, lease: Lease): Promise<void> {
     if (this.usesBatches) return deliveries.storeAttempt(lease)
     return this.#turns.run(async () => {
@@ -191,11 +199,11 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     })
   }
 
-  /** Waits for places of the limit. Resolves with none if the consumer is closed. */
-  async #takePlaces(countMax: number): Promise<Lease[]> {
+  /** Waits for slots of the limit. Resolves with none if the consumer is closed. */
+  async #takeSlots(countMax: number): Promise<Lease[]> {
     for (let joined = this.#join(); joined !== undefined; joined = this.#join()) {
       const { group, instance } = joined
-      const taken = (await this.#unlessClosed(group.takePlaces(instance, countMax))) ?? []
+      const taken = (await this.#unlessClosed(group.takeSlots(instance, countMax))) ?? []
       const leases = taken.filter((lease) => keepUnlessPaused(group, lease))
       if (leases.length > 0) return leases
     }

@@ -10,6 +10,9 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
   confirm(): Promise<void>
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
   onFull(inFlight: number, retries: number): void
+  /**
+   * The workers' query has become narrower, so the group may skip events after this id that an earlier query wanted.
+   */
   onNarrowed(after: bigint): void
   onDelayed(id: bigint, attempt: number, error: string | undefined): void
   onDeadLetter(
@@ -20,6 +23,6 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
   ): void
   /** `stored` settles after the last write of the group. */
   onEnd(stored: Promise<void>): void
-  /** True while a consumer with the group's name inherits. */
+  /** True while a consumer with the group's name takes over the progress that this name had with other topics. */
   isInheriting(): boolean
 }

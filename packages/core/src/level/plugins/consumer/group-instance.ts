@@ -1,3 +1,7 @@
+/**
+ * The two records that all parts of a consumer group share. A `GroupInstance` is one worker, and a `Lease` is one
+ * delivery to it. The worker's *program* is the user's code with the handlers, which may run in another process.
+ */
 import { GoetheError } from '../../../contract/errors.js'
 import type { InstanceOptions } from '../../../contract/consumer/consumer-options.js'
 import type { Job, NextDelivery } from './job.js'
@@ -12,8 +16,11 @@ export interface GroupInstance {
   readonly endsWithLog: boolean
   /** True if `run` handles its events in the process of the log. */
   usesRun: boolean
-  /** True if its last wait ended together with that of another instance, and it has held events ever since. */
-  hasRival: boolean
+  /**
+   * True if its last wait ended together with that of another instance, and it has held events ever since. It then gets
+   * only its share of the ready events.
+   */
+  isCompeting: boolean
   /** True if it only finishes its jobs, and must use no more starts of `limitEach`. */
   hasWithdrawn: boolean
   /** True while it holds a job that must run alone. */
@@ -42,7 +49,7 @@ export function newInstance(
     isRemote,
     endsWithLog,
     usesRun: false,
-    hasRival: false,
+    isCompeting: false,
     hasWithdrawn: false,
     hasLoneJob: false,
     hadOffer: false,
@@ -65,7 +72,7 @@ export function mayTakeMore({ inFlight, options, hasWithdrawn }: GroupInstance):
   return inFlight < options.maxInFlight && !hasWithdrawn
 }
 
-/** See `lone-jobs.ts`. */
+/** True for the last attempt of a job that may have crashed its worker; see `lone-jobs.ts`. */
 export function mustRunAlone(
   { isSuspect, attempt }: Job,
   { options, usesRun }: GroupInstance,
@@ -73,6 +80,7 @@ export function mustRunAlone(
   return isSuspect && attempt === options.maxAttempts && (options.lastAttemptAlone ?? usesRun)
 }
 
+/** True if the job may have caused a crash, or if another crash would make it a dead letter. */
 export function isRisky({ isSuspect, attempt }: Job, { options }: GroupInstance): boolean {
   return isSuspect || attempt === options.maxAttempts
 }
@@ -105,7 +113,7 @@ export interface Lease extends NextDelivery {
   counted: Promise<void> | undefined
   /** True if it was given back before it was on its way to a program. */
   isUnused?: true
-  /** True once it has got `stallGraceMs`. */
+  /** True once its deadline was extended by `stallGraceMs`, because the log's process was blocked. */
   hadGrace?: true
   /** How the delivery ended, if it has ended. */
   outcome: Promise<void> | 'lost' | undefined

@@ -1,7 +1,7 @@
 import { LogEvent } from '../../../contract/api/log-event.js'
 import type { Task, TaskTest } from './progress/progress.js'
 
-/** An event on its way to its next delivery. It waits in one place at a time. */
+/** An event on its way to its next delivery. It waits in one queue at a time. */
 export interface Job {
   task: Task
   /** The number of the next delivery. */
@@ -10,7 +10,7 @@ export interface Job {
   isSuspect: boolean
   /** When a retry is due, in monotonic time. Undefined for a new event. */
   dueMs: number | undefined
-  /** Its place among the jobs of its kind. A retry gets it when it becomes due. */
+  /** Its sort key among the new events, or among the retries. A retry gets it when it becomes due. */
   rank: number | undefined
   /** Its value of `limitEach` when the group last saw the event. */
   key: string | undefined
@@ -39,7 +39,7 @@ export function newJob(task: Task, attempt = 1): Job {
 /** The job of an event that has failed, was postponed, or is a replayed dead letter. */
 export function retryJob(task: Task, attempt: number, dueMs: number, key?: string): Job {
   return {
-    task: placeOf(task),
+    task: withoutPayload(task),
     attempt,
     isSuspect: false,
     dueMs,
@@ -49,10 +49,10 @@ export function retryJob(task: Task, attempt: number, dueMs: number, key?: strin
   }
 }
 
-/** A job that nobody has begun, or whose worker has stopped, goes back to the place that it had. */
+/** A job that nobody has begun, or whose worker has stopped, keeps its rank in the queue. */
 export function returnedJob(job: Job, attempt = job.attempt): Job {
   const { task, isSuspect, dueMs, rank, key } = job
-  return { task: placeOf(task), attempt, isSuspect, dueMs, rank, key, event: undefined }
+  return { task: withoutPayload(task), attempt, isSuspect, dueMs, rank, key, event: undefined }
 }
 
 /** Makes a delayed job due if `isOver` selects it, and returns whether it does. */
@@ -62,8 +62,8 @@ export function endDelay(job: Job, isOver: TaskTest, nowMs: number): boolean {
   return true
 }
 
-/** A task without the payload, because many events may wait. */
-export function placeOf(task: Task): Task {
+/** A task may be the event itself. Many jobs may wait, so they must not keep their payloads in memory. */
+export function withoutPayload(task: Task): Task {
   const { topic, id, sequence } = task
   return task instanceof LogEvent ? { topic, id, sequence } : task
 }

@@ -33,10 +33,10 @@ export const lateTimerMs = 10
 export const stallGraceMs = 5000
 
 /**
- * How long a limit keeps a place from lower priorities, for a worker that is about to ask or whose next event is being
+ * How long a limit keeps a slot from lower priorities, for a worker that is about to ask or whose next event is being
  * read. It covers a round trip, and is what a worker costs the others if it does not ask again.
  */
-export const placeClaimMs = 500
+export const slotClaimMs = 500
 
 /**
  * A rate remembers its starts in this many batches. A start may thus count longer by the time of one batch, which costs

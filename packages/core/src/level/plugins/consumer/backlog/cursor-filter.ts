@@ -1,4 +1,7 @@
-/** Tells from the record of a cursor which events of its topics it gets. A redacted event is a removed job, and does not count. */
+/**
+ * Tells from the record of a cursor which events of its topics it gets. A redacted event is a removed job, and does not
+ * count.
+ */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import type { CheckedTopics } from '../../../../contract/arguments/position.js'
 import { HashedQuery, hashedLabels } from '../../../../contract/cursor/hashed-query.js'
@@ -10,9 +13,9 @@ import { finishedTest } from '../../../../contract/format/inherited-work.js'
 import { isRedacted } from '../../../../contract/format/redaction-mark.js'
 
 interface CursorFilter {
-  /** Undefined if one of them matches all events. */
+  /** The queries of the cursor's workers. Undefined if one of them matches all events. */
   readonly queries: readonly HashedQuery[] | undefined
-  /** True if it gets each event of one topic apart from redacted ones, so that sequences can count them. */
+  /** True if the cursor gets each event of one topic apart from redacted ones, so that sequences can count them. */
   readonly getsAll: boolean
   gets(event: LogEvent): boolean
 }
@@ -37,7 +40,10 @@ export function cursorFilterOf(selector: CheckedTopics, record: CursorRecord): C
   }
 }
 
-/** A query that waits no longer is retired, and gets no new events. The query of a plain cursor never waits. */
+/**
+ * Leaves out the retired queries, which get no new events. A query is retired when its `waitMs`, the time left for its
+ * workers to return, is 0. The query of a plain cursor always has 0, so all queries count if none has more.
+ */
 function presentQueries(stored: NonNullable<CursorRecord['queries']>): HashedQuery[] {
   const all = stored.filter((query) => !isInterruptedQuery(query))
   const present = all.filter(({ waitMs }) => waitMs > 0)

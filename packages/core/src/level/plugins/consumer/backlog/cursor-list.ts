@@ -1,3 +1,7 @@
+/**
+ * Implements `EventLog.cursors`: lists the stored cursors with their lags, retries and waiting events. These counts
+ * read events, so each kind has a `ReadBudget` for the whole list. A count that spends its budget ends early.
+ */
 import type { CursorDescription, CursorsOptions } from '../../../../contract/api/cursor-api.js'
 import type { TopicSelector } from '../../../../contract/api/read-api.js'
 import { checkCursors } from '../../../../contract/arguments/cursors-options.js'
@@ -53,7 +57,7 @@ export interface OwnCursorsOptions extends CursorsOptions {
   markPlain?: boolean | undefined
 }
 
-/** What each consumer has given up, by the name of its topics and its own, with a colon between them. */
+/** The dead letters of each consumer, by the name of its topics and its own, with a colon between them. */
 export type FailedWork = ReadonlyMap<
   string,
   Required<Pick<CursorDescription, 'failed' | 'lastDeadLetter'>>
@@ -75,12 +79,13 @@ export async function listCursors(
   if (prefix !== '') nameBytes('topic', prefix)
   const { store } = context
   const { cursors } = store.keyspaces
-  const one = topic === undefined || isOverSeveral(topic) ? undefined : topic
+  const singleTopic = topic === undefined || isOverSeveral(topic) ? undefined : topic
   const start = among ? nameOfPrefix('') : prefix
   const ranges: KeyRange[] = [
     topic === undefined ? cursors.rangeOf(start) : within(cursors.topicPrefix(topic)),
   ]
-  if (one !== undefined && among?.length !== 0) ranges.push(cursors.rangeOf(nameOfPrefix('')))
+  if (singleTopic !== undefined && among?.length !== 0)
+    ranges.push(cursors.rangeOf(nameOfPrefix('')))
   const afterKey = after && cursors.nameKey(after.topic, after.consumer)
   const found: CursorDescription[] = []
   const behind = new Map<CursorDescription, CountedCursor>()
@@ -98,7 +103,12 @@ export async function listCursors(
     if (consumer !== undefined && name !== consumer) continue
     // Names of several topics start with '*', as those of single topics may.
     if (topic === undefined && prefix !== '' && isOverSeveral(of)) continue
-    if (topic !== undefined && of !== topic && !(one && selects(topicsOfCursor(of), one))) continue
+    if (
+      topic !== undefined &&
+      of !== topic &&
+      !(singleTopic && selects(topicsOfCursor(of), singleTopic))
+    )
+      continue
     // Reads from memory would keep timers and sockets waiting.
     await store.root.dueTurn?.()
     const topics = checkCursorTopics(of)
@@ -106,8 +116,8 @@ export async function listCursors(
     const record = (await readCursor(store, key, value))?.record
     if (record === undefined || record.report !== undefined || areReleased(name, record)) continue
     if (waitsToInherit(record)) continue
-    const own = (await withoutCeded(sameNameCursors, name, { topics, record })) ?? topics
-    const track = trackOf(forLags, own)
+    const currentTopics = (await withoutCeded(sameNameCursors, name, { topics, record })) ?? topics
+    const track = trackOf(forLags, currentTopics)
     const counts = await recount(forRecounts, topics, name, record)
     const counted = counts?.record ?? record
     const delivered = await track.delivered(counted)
@@ -143,7 +153,8 @@ export async function listCursors(
       ...(isLagPartial && { isLagPartial }),
       waiting: 0,
     })
-    if (lag > 0 || isLagPartial) behind.set(found.at(-1)!, { topics: own, consumer: name, record })
+    if (lag > 0 || isLagPartial)
+      behind.set(found.at(-1)!, { topics: currentTopics, consumer: name, record })
     if (found.length === limit) break
   }
   if (found.length === 0) return found
@@ -152,7 +163,9 @@ export async function listCursors(
   return found.map((cursor) => ({ ...cursor, ...failed.get(`${cursor.topic}:${cursor.consumer}`) }))
 }
 
-/** A cursor leaves to the next ones the part of its share that it does not need. */
+/**
+ * Counts the waiting events. The cursors share one budget equally, and what one does not spend goes to the later ones.
+ */
 async function addWaiting(
   context: CursorContext,
   workers: Workers,

@@ -1,3 +1,7 @@
+/**
+ * Finds redacted events for the count of waiting jobs, which leaves them out. It uses the notes in which redactions
+ * record the ranges of ids that they have rewritten.
+ */
 import type { CheckedPosition } from '../../../../contract/arguments/position.js'
 import { isRedacted } from '../../../../contract/format/redaction-mark.js'
 import { readRedactionNote, redactionsPrefix } from '../../../store/erasure-records.js'
@@ -47,7 +51,7 @@ export async function redactedSequences(
   return sequences
 }
 
-/** One look spares a list the search for each of its cursors, because most logs have no redaction. */
+/** Most logs have no redaction, so this one read saves a list of cursors the search for each of them. */
 export async function hasRedactions(store: Store): Promise<boolean> {
   try {
     return (await store.first(within(redactionsPrefix(store)))) !== undefined

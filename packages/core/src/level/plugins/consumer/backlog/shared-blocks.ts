@@ -1,4 +1,7 @@
-/** Consumers of the same topics often stand in the same block, so the counts of one list share the large ones. */
+/**
+ * A short-lived cache for one list of cursors. Consumers of the same topics often have their positions in the same
+ * block, and their counts should read a large block only once.
+ */
 import { eventBytesMaxDefault } from '../../../../contract/limits.js'
 import type { Store } from '../../../store/store.js'
 import { withReads } from '../../../store/store-views.js'
@@ -25,12 +28,12 @@ export function withSharedBlocks(store: Store): Store {
       return entry
     },
     async getMany(keys, snapshot) {
-      const known = keys.map((key) => (kept.size > 0 ? kept.get(key.toHex()) : undefined))
-      const missing = keys.filter((_, at) => known[at] === undefined)
+      const cached = keys.map((key) => (kept.size > 0 ? kept.get(key.toHex()) : undefined))
+      const missing = keys.filter((_, at) => cached[at] === undefined)
       const read = await store.getMany(missing, snapshot)
       for (const [at, key] of missing.entries()) keep(key, read[at])
       let next = 0
-      return known.map((value) => value ?? read[next++])
+      return cached.map((value) => value ?? read[next++])
     },
   })
 }

@@ -1,7 +1,7 @@
 /**
  * Counts the events that wait for a worker of a consumer, and lists the oldest. The count reads only the gaps between
- * the acknowledged and the delayed events, so a long run of those costs nothing. A redacted event is a removed job, and does
- * not count.
+ * the acknowledged and the delayed events, so a long series of those costs nothing. A redacted event is a removed job,
+ * and does not count.
  */
 import type { CursorDescription } from '../../../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../../../contract/api/log-event.js'
@@ -109,7 +109,7 @@ export async function visitWaiting(
   return isWhole
 }
 
-/** The consumer's topics come first, and then each topic with dead letters that went back. */
+/** The consumer's topics come first, and then each topic with replayed dead letters. */
 async function sourcesOf(
   budget: ReadBudget,
   cursor: CountedCursor,
@@ -117,7 +117,7 @@ async function sourcesOf(
 ): Promise<Source[]> {
   const { topics, consumer, record } = cursor
   const running = new Set(live?.running.map(({ id }) => id))
-  const own = await ownEvents(budget, cursor, live, running)
+  const inTopics = await topicEvents(budget, cursor, live, running)
   const replays = (record.replays ?? []).map(({ topic, firstId, ahead }): Source => {
     const waits = (letter: LogEvent): boolean =>
       isOf(letter, topics.name, consumer) &&
@@ -131,11 +131,11 @@ async function sourcesOf(
       waits,
     }
   })
-  return [own, ...replays]
+  return [inTopics, ...replays]
 }
 
 /** The events of the consumer's topics. */
-async function ownEvents(
+async function topicEvents(
   budget: ReadBudget,
   { topics: { selector }, record, mayHaveRedactions = true }: CountedCursor,
   live: LiveWork | undefined,
@@ -191,7 +191,7 @@ function openSequences(
   return gaps
 }
 
-/** The spans whose events are neither settled nor delayed. The first span begins `after` this place. */
+/** The spans whose events are neither settled nor delayed. The first span begins behind `after`. */
 function gapsIn({ spans }: WorkAhead, after: bigint): Gap[] {
   return spans.flatMap((span, index) => {
     if (span.attempts === undefined || isDelayed(span)) return []
@@ -236,11 +236,11 @@ async function* eventsInGaps(
     skipped = 0
     for await (const event of budget.context.readFrom(selector, async () => start, options)) {
       budget.spend(1)
-      const place = isOfOne ? BigInt(event.sequence) : event.id
-      while (gaps[at]!.to < place) if (++at === gaps.length) return
-      const isInside = place >= gaps[at]!.from
+      const position = isOfOne ? BigInt(event.sequence) : event.id
+      while (gaps[at]!.to < position) if (++at === gaps.length) return
+      const isInside = position >= gaps[at]!.from
       yield isInside ? event : undefined
-      if (place === gaps.at(-1)!.to) return
+      if (position === gaps.at(-1)!.to) return
       skipped = isInside ? 0 : skipped + 1
       if (skipped > skippedMax) break
     }

@@ -1,7 +1,7 @@
 /**
- * Counts the dead letters that did not go back, by consumer. The dead-letter topics are the only source,
- * so the counts follow trims, restores and replicas. It reads each topic once, and then its new events.
- * A count that has spent its budget goes on at the next call.
+ * Counts the dead letters that were neither replayed nor discarded, by consumer. The dead-letter topics are the only
+ * source, so the counts follow trims, restores and replicas. It reads each topic once, and then its new events. A count
+ * that has spent its budget goes on at the next call.
  */
 import { replayConsumer } from '../../../../contract/arguments/dead-letter-options.js'
 import type { CursorContext } from '../../../cursor/cursor-context.js'
@@ -40,6 +40,7 @@ export class LetterCounts {
   readonly #context: CursorContext
   readonly #serial = new Serial()
   #tallies = new Map<string, Tally>()
+  /** For each topic, the value of `#calls` when its count last used up the budget. */
   readonly #spentAt = new Map<string, number>()
   #calls = 0
 
@@ -52,7 +53,9 @@ export class LetterCounts {
       const tallies = new Map<string, Tally>()
       const budget = new ReadBudget(this.#context, listedLagStepsMax)
       const { store } = this.#context
-      for (const topic of this.#inTurn(await deadLetterTopics(store, new SharedScans(store)))) {
+      for (const topic of this.#inFairOrder(
+        await deadLetterTopics(store, new SharedScans(store)),
+      )) {
         const hadBudget = !budget.isSpent
         try {
           while (!(await this.#updateUpToDamage(topic, tallies, budget)));
@@ -68,7 +71,7 @@ export class LetterCounts {
   }
 
   /** A topic that has spent the budget comes behind the others, so that it does not keep them uncounted. */
-  #inTurn(topics: ReadonlySet<string>): string[] {
+  #inFairOrder(topics: ReadonlySet<string>): string[] {
     const spentAt = this.#spentAt
     for (const topic of spentAt.keys()) if (!topics.has(topic)) spentAt.delete(topic)
     return [...topics].sort((one, other) => (spentAt.get(one) ?? 0) - (spentAt.get(other) ?? 0))
@@ -97,18 +100,18 @@ export class LetterCounts {
     const { record, trimmed, lastSequence } = await states.load(topic)
     if (record === undefined) return
     const noted = (await cursors.read(topic, replayConsumer)) ?? newCursorRecord
-    const wentBack = noted.acknowledged.reduce((sum, { from, to }) => sum + to - from + 1, 0)
+    const replayedCount = noted.acknowledged.reduce((sum, { from, to }) => sum + to - from + 1, 0)
     const basis = [
       record.createdId,
       trimmed.sequence,
       noted.sequence,
       noted.session,
       noted.updatedAt,
-      wentBack,
+      replayedCount,
     ].join()
-    const known = tallies.get(topic) ?? this.#tallies.get(topic)
+    const previous = tallies.get(topic) ?? this.#tallies.get(topic)
     const tally: Tally =
-      known?.basis === basis ? known : { basis, throughSequence: 0, counts: new Map() }
+      previous?.basis === basis ? previous : { basis, throughSequence: 0, counts: new Map() }
     tallies.set(topic, tally)
     const passed = [tally.throughSequence, noted.sequence, trimmed.sequence]
     const after = Math.max(...passed, lastSequence - countedLettersMax)

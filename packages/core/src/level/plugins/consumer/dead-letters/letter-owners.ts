@@ -5,8 +5,9 @@ import type { SameNameCursors } from '../../../cursor/same-name-cursors.js'
 import { topicsOf } from '../../../../contract/format/dead-letter-origin.js'
 
 /**
- * Resolves with the name of the owner's topics. The owner is the cursor that gave the event up. If that was deleted, or
- * another one has inherited from it, the owner is the most recent cursor with the same name that reads the event's topic.
+ * Resolves with the name of the owner's topics. The owner is the cursor that made the dead letter. If that was deleted,
+ * or another one has inherited its progress, the owner is the most recent cursor with the same name that reads the
+ * event's topic.
  */
 export async function ownerOf(
   sameNameCursors: SameNameCursors,
@@ -15,10 +16,12 @@ export async function ownerOf(
   const { topic, consumer } = origin
   const name = topicsOf(origin)
   const selector = { type: 'topic', topic } as const
-  // The dead letters of a prefix may come from so many topics that a read for each would take long. An heir would have marked it.
-  const own = await sameNameCursors.one(name, consumer)
+  // The dead letters of a prefix may come from so many topics that a read for each would take long. The cursors of
+  // single topics can be skipped while `inherited` is unset, because one that had inherited from this cursor would have
+  // set it.
+  const original = await sameNameCursors.one(name, consumer)
   const hasWholePrefix =
-    own?.topics.selector.type === 'prefix' && own.record.inherited === undefined
+    original?.topics.selector.type === 'prefix' && original.record.inherited === undefined
   const all = await (hasWholePrefix
     ? sameNameCursors.overSeveral(selector, consumer)
     : sameNameCursors.all(selector, consumer))

@@ -63,9 +63,9 @@ export async function replayDeadLetters(
   const reader = context.readFrom({ type: 'topic', topic }, begin, { match, signal })
   for await (const events of reader.batches()) {
     const letters = await lettersOf(context, queries, events, match !== undefined)
-    const known = letters.filter((letter) => isWithin(letter, options.within))
-    result.unknown += events.length - known.length
-    const wanted = known.filter(({ consumer }) => {
+    const allowed = letters.filter((letter) => isWithin(letter, options.within))
+    result.unknown += events.length - allowed.length
+    const wanted = allowed.filter(({ consumer }) => {
       return options.consumer === undefined || options.consumer === consumer.consumer
     })
     const { count, refusals } = await giveBack(context, topic, wanted, limit - result.count)
@@ -112,7 +112,9 @@ export async function discardDeadLetters(
   return count
 }
 
-/** Gives withdrawn dead letters to the cursors that own them now. */
+/**
+ * Gives replayed dead letters, which an inheritance has withdrawn from their cursors, to the cursors that own them now.
+ */
 export async function giveBackAgain(
   context: CursorContext,
   { topic, letters }: TopicLetters,
@@ -137,7 +139,7 @@ interface DeadLetter extends GivenLetter, LetterReference {
   unwanted?: string | undefined
 }
 
-/** The dead letters among some events of a topic. `areSelected`: others may be between them. */
+/** The dead letters among some events of a topic. `areSelected` is true if the events may not be consecutive. */
 async function lettersOf(
   context: CursorContext,
   queries: RunningQueries,
@@ -200,9 +202,9 @@ async function giveBack(
   const fresh: DeadLetter[] = []
   const tell = (isStored: boolean): void => {
     for (const consumer of consumers) {
-      const own = fresh.filter((letter) => nameOf(letter.consumer) === nameOf(consumer))
-      if (own.length === 0) continue
-      cursors.tell(consumer.topic, consumer.consumer, { topic, letters: own, isStored })
+      const itsLetters = fresh.filter((letter) => nameOf(letter.consumer) === nameOf(consumer))
+      if (itsLetters.length === 0) continue
+      cursors.tell(consumer.topic, consumer.consumer, { topic, letters: itsLetters, isStored })
     }
   }
   const names = [{ topic, consumer: replayConsumer }, ...consumers]
@@ -225,8 +227,8 @@ async function giveBack(
     const now = clock.now()
     const changed = records.map((record, index) => {
       const name = nameOf(consumers[index]!)
-      const own = fresh.filter(({ consumer }) => nameOf(consumer) === name)
-      return own.length === 0 ? record : withReplays(record, topic, own, now)
+      const itsLetters = fresh.filter(({ consumer }) => nameOf(consumer) === name)
+      return itsLetters.length === 0 ? record : withReplays(record, topic, itsLetters, now)
     })
     tell(false)
     return [fresh.length === 0 ? noted! : withNoted(noted!, ranges, fresh, now), ...changed]
@@ -281,6 +283,7 @@ function withReplays(
   )
 }
 
+/** Adds the letters to `noted`, the cursor in the dead-letter topic that records which ones went back. */
 function withNoted(
   noted: CursorRecord,
   ranges: SequenceRanges,

@@ -1,3 +1,7 @@
+/**
+ * A cursor stores its replayed dead letters only as spans of sequences. When a consumer group starts, this search reads
+ * the dead-letter topic, makes a task of each letter that is still open, and settles those that were trimmed.
+ */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import type { EventReader } from '../../../../contract/api/read-api.js'
 import { isOf } from '../../../../contract/format/dead-letter-origin.js'

@@ -14,7 +14,7 @@ import type { InterruptedEvents } from '../queries/interrupted-events.js'
 
 interface GroupParts {
   readonly interrupted: InterruptedEvents
-  /** Those of a present worker, if there is one. */
+  /** The options of a connected worker, if there is one. */
   options(): InstanceOptions | undefined
   elapsedMs(): number
 }
@@ -37,7 +37,8 @@ export class CrashBackoff {
     const isReplay = ReplayProgress.isReplay(task)
     const attempts = progress.attempts(task)
     const options = this.#group.options()
-    // The mark of early starts shows a crash, but it does not cover dead letters.
+    // Only a group that ends badly leaves its mark in the cursor (`early-starts.ts`). The mark does not cover dead
+    // letters.
     const hasCrashed = isReplay || cursor.earlyStarts.isInDoubt(task)
     if (!hasCrashed || options === undefined || attempts < 2 || attempts >= options.maxAttempts)
       return true

@@ -1,4 +1,8 @@
-/** Gives each event of a consumer to an instance that waits and wants it. */
+/**
+ * Matches the next event of a consumer group with an instance, that is a worker, which waits and wants it. On the way,
+ * it holds back the events whose keys are busy after a failover, sets aside those that no worker's query matches, and
+ * makes dead letters of those that have used up their attempts.
+ */
 import { letterTopicOf } from '../../../../contract/consumer/letter-topic.js'
 import { unwantedEventText } from '../../../../contract/arguments/dead-letter-refusals.js'
 import {
@@ -33,7 +37,7 @@ interface GroupParts {
   hasEnded(): boolean
   /** The work of the group may have changed. */
   changed(): void
-  /** See `GroupDeliveries.bury`. */
+  /** Makes the event a dead letter. */
   bury(
     next: NextDelivery,
     deadLetter: string | undefined,
@@ -56,7 +60,7 @@ export class Dispatcher {
 
   /** See `ConsumerGroup.take`. */
   take(instance: GroupInstance): Promise<Lease> {
-    instance.hasRival = false
+    instance.isCompeting = false
     const lease = this.#requests.add(instance)
     this.serve()
     return lease
@@ -75,7 +79,10 @@ export class Dispatcher {
     return taken
   }
 
-  /** Gives a limit the next event for the instance. With 'reading', the group does not know yet whether it has one. */
+  /**
+   * Shows a shared limit the next event for the instance, without reserving it. With 'reading', the group does not know
+   * yet whether it has one.
+   */
   peek(instance: GroupInstance): NextDelivery | 'reading' | 'none' {
     if (this.#isStopped) return 'none'
     return this.#findFor(instance) ?? (this.#group.source.isReading ? 'reading' : 'none')
@@ -108,7 +115,7 @@ export class Dispatcher {
       const lease = this.#nextFor(request.instance)
       if (lease !== undefined) {
         first ??= request.instance
-        if (first !== request.instance) first.hasRival = request.instance.hasRival = true
+        if (first !== request.instance) first.isCompeting = request.instance.isCompeting = true
         this.#requests.fulfill(request, lease)
       } else if (!this.#group.wanted.differ && !this.#lackedRoom) return
       else if (!this.#serveAnother(request.instance)) return
@@ -126,7 +133,10 @@ export class Dispatcher {
     return false
   }
 
-  /** True while nobody may get an event. The takeover of the cursor must go on, because it tells that. */
+  /**
+   * True while nobody may get an event. It is false until the group has taken over its cursor, because the search for
+   * an event starts that takeover, and only the cursor tells of a pause or of missing workers.
+   */
   get #isStopped(): boolean {
     const cursor = this.#group.cursor()
     return (this.#group.handover.workers.mustWait || cursor.isPaused === true) && cursor.isOwned

@@ -10,6 +10,9 @@
  * An attempt counts, and its timeout starts, only when the program has received the event: an
  * instance may reserve events ahead of time. A postponed event goes back to `retry` without using its attempt.
  * A last attempt begins only after its count is synced, and nothing but its program takes that count back.
+ *
+ * An *instance* is a worker as the group sees it, and its *program* is the user's code with the handlers. To *bury* an
+ * event means to make it a dead letter. A job is *suspect* if its last attempt may have ended in a crash.
  */
 import { letterTopicOf } from '../../../../contract/consumer/letter-topic.js'
 import type { SettlingAction } from '../../../../contract/consumer/base-delivery.js'
@@ -85,7 +88,10 @@ export class GroupDeliveries {
     this.#unsettled.setDeadline(lease, this.#deadlineMs(lease, nowMs))
   }
 
-  /** Lets a program keep a prefetched event at least as long as a running one, because it may begin it without a word. */
+  /**
+   * Lets a program keep a prefetched event at least as long as a running one, because it may begin the event before it
+   * tells the log.
+   */
   lend(lease: Lease): void {
     if (lease.outcome !== undefined) return
     this.#unsettled.setDeadline(lease, Math.max(lease.deadlineMs, this.#deadlineMs(lease)))
@@ -194,7 +200,7 @@ export class GroupDeliveries {
     await this.#cursor.store()
   }
 
-  /** Delivers the event again without counting this attempt. By default, it returns to its place. */
+  /** Delivers the event again without counting this attempt. By default, it keeps its position in the queue. */
   release(lease: Lease, job: Job = returnedJob(lease)): void {
     if (lease.outcome !== undefined) throw this.lossOf(lease)
     lease.outcome = 'lost'
@@ -202,7 +208,7 @@ export class GroupDeliveries {
     const { task, attempt } = lease
     if (isCounted(lease)) this.#cursor.progressOf(task).takeBack(task, attempt)
     this.#unsettled.retry(job)
-    // Instances release many events in one turn. Waits until all are released, so that the first
+    // Instances release many events at once. This waits until all are released, so that the first
     // one is delivered first.
     void Promise.resolve().then(() => {
       this.#group.serve()
@@ -304,7 +310,7 @@ export class GroupDeliveries {
     return this.#group.cursor()
   }
 
-  /** The program of a delivery is lost. If it is a remote one, it may have begun the event without a word. */
+  /** The program of a delivery is lost. If it is a remote one, it may have begun the event without telling the log. */
   #doubt(lease: Lease): void {
     const { isRemote, options } = lease.instance
     if (!isRemote || options.maxAttempts === Infinity) return
@@ -336,7 +342,7 @@ export class GroupDeliveries {
 
   /**
    * Schedules a retry after a delay, or moves the event to the dead-letter topic if its attempts
-   * are used up. Without a delay, the event returns to its place.
+   * are used up. Without a delay, the event keeps its position in the queue.
    */
   async #giveBack(lease: Lease, delayMs: number | undefined, failure: Failure): Promise<void> {
     const { error, stack, permanent: isLast, isSuspect = false } = failure

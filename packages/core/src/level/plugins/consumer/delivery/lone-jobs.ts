@@ -1,9 +1,13 @@
 /**
+ * Decides whether a worker may start a job beside those that it holds. A *lone job* is the last attempt of a job whose
+ * previous attempt may have ended in a crash.
+ *
  * A crash uses an attempt of every job in its worker, and nothing tells which of them has caused it. So the last attempt
  * of such a job has its worker to itself, and only the guilty job becomes a dead letter.
  *
  * A long job would then stop the whole queue. So a worker with a job older than its `aloneMs` only keeps the lone job
- * apart from the risky ones: those that may have caused the crash, and those that another crash would bury.
+ * apart from the risky ones: those that may have caused the crash, and those that another crash would make dead
+ * letters.
  */
 import { matchesEvent } from '../../../../contract/arguments/event-match.js'
 import { aloneMsMax } from '../../../../contract/limits.js'
@@ -11,13 +15,15 @@ import { type GroupInstance, isRisky, mustRunAlone } from '../group-instance.js'
 import type { NextDelivery } from '../job.js'
 import type { UnsettledEvents } from '../waiting/unsettled-events.js'
 
-/** A job that must 'wait' keeps its turn. With 'pass', the jobs behind it go first. */
+/** A job that must 'wait' stays first in the queue. With 'pass', it is set aside, and the jobs behind it go first. */
 type Verdict = 'start' | 'wait' | 'pass'
 
 export class LoneJobs {
   readonly #unsettled: UnsettledEvents
   readonly #elapsedMs: () => number
-  /** The empty instance for which the passed jobs have got their turns back. It may have stopped asking since. */
+  /**
+   * The instance without jobs for which the passed jobs were put back into the queue. It may have stopped asking since.
+   */
   #offer: { readonly instance: GroupInstance; readonly untilMs: number } | undefined
 
   constructor(unsettled: UnsettledEvents, elapsedMs: () => number) {
@@ -25,7 +31,7 @@ export class LoneJobs {
     this.#elapsedMs = elapsedMs
   }
 
-  /** An empty instance can take the jobs that others have passed. */
+  /** Call it before each search for a job. An instance without jobs can take those that others have passed. */
   noteSearch(instance: GroupInstance): void {
     if (instance.inFlight > 0 || instance.hadOffer || !this.#unsettled.hasApart) return
     this.#unsettled.returnApart()

@@ -1,7 +1,7 @@
 /**
- * The keys for which programs still run handlers that this group did not start. A key is a value of `orderBy`: a
- * topic or a tag. Nobody gets an event with such a key. Or it is a value of `limitEach`, of which each handler uses a
- * place. A key can be both.
+ * Holds back events while handlers from before a restart or a failover still run; see `handover.ts`. A worker that
+ * reconnects *claims* the keys of those handlers. A key is a value of `orderBy`, that is a topic or a tag, and nobody
+ * gets an event with such a key. Or it is a value of `limitEach`, of which each handler uses a slot. A key can be both.
  *
  * A claim names keys and not events, because an earlier event of the key comes again if its ack was not stored.
  */
@@ -14,7 +14,7 @@ import { setSilenceTimer } from '../../../../contract/consumer/silence-timer.js'
 import type { NextDelivery } from '../job.js'
 
 interface Claim {
-  /** With the number of handlers. */
+  /** The number of running handlers for each key. */
   readonly keys: ReadonlyMap<string, number>
   readonly stopTimer: () => void
 }
@@ -23,7 +23,7 @@ export class BusyKeys {
   readonly #clock: Clock
   readonly #onFree: (free: readonly NextDelivery[]) => void
   readonly #claims = new Map<GroupInstance, Claim>()
-  /** At most one for each key, because later events wait in their lanes. */
+  /** The events that are held back. There is at most one for each key, because `lanes.ts` blocks the later ones. */
   #kept: NextDelivery[] = []
 
   /** `onFree` is called when a handler has ended, with the events that need not wait any more. */

@@ -21,12 +21,13 @@ export class ReturningWorkers {
   readonly #present = new Set<GroupInstance>()
   /** Number of remote instances that came before the group knew the stored number; undefined afterwards. */
   #early: number | undefined = 0
+  /** Number of earlier workers that the group still waits for. */
   #missing = 0
-  /** The former names of the workers that count as back. One that loses the first answer joins twice. */
+  /** The former names of the workers that count as back. One that loses the first response joins twice. */
   readonly #returned = new Set<string>()
   /** The number that the cursor has or is about to get. */
   #stored = 0
-  /** Number of writes under way that raise it. */
+  /** Number of writes in flight that raise the stored number. */
   #raising = 0
   #stopTimer: (() => void) | undefined
   #isStopped = false
@@ -60,7 +61,7 @@ export class ReturningWorkers {
     this.#store()
   }
 
-  /** Takes the number of a cursor that the group has taken over. */
+  /** Takes the stored number of workers, once the group has taken over the cursor. */
   restore(stored = 0): void {
     const early = this.#early
     this.#early = undefined

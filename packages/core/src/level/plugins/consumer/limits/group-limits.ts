@@ -1,4 +1,4 @@
-/** Connects the instances of a group that have a limit with that limit; see `limit/shared-limit.ts`. */
+/** Connects the instances of a group that have a limit with that limit; see `../shared-limits/shared-limit.ts`. */
 import type { LimitDescription } from '../../../../contract/api/consumer-api.js'
 import { workerIdMax } from '../tuning.js'
 import { LimitedWorker, type WorkSource } from '../shared-limits/limited-worker.js'
@@ -88,7 +88,7 @@ export class GroupLimits {
     for (const instance of this.#members.keys()) this.leave(instance, reason)
   }
 
-  /** Tells the limits that a place may be free, or that the group may have work. */
+  /** Tells the limits that a slot may be free, or that the group may have work. */
   changed(): void {
     if (this.#members.size > 0) for (const { limit } of this.#members.values()) limit.changed()
   }

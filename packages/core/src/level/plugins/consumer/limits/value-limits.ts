@@ -1,12 +1,12 @@
 /**
- * The option `limitEach` of one consumer: tells whether a value may start another job. `fair-job-queue.ts` asks, and takes a value
- * out of its round until this class wakes it.
+ * The option `limitEach` of one consumer: tells whether a value may start another job. `fair-job-queue.ts` asks, and
+ * skips a value that may not until this class wakes it.
  *
- * Places. Each delivery uses a place of its value, whichever worker holds it. So do the handlers that returning workers
+ * Slots. Each delivery uses a slot of its value, whichever worker holds it. So do the handlers that returning workers
  * still run from before a restart (`handover.ts`).
  *
  * Rate. A delivery counts from its reservation, and its window begins when the program has received it
- * (`limit/value-starts.ts`).
+ * (`../shared-limits/value-starts.ts`).
  */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import {
@@ -54,12 +54,12 @@ export class ValueLimits implements JobLimits {
   #rates: ValueRates | undefined
   #areStartsLoaded = false
   /** Number of deliveries of each value that has any. */
-  readonly #places = new Map<string, number>()
+  readonly #slots = new Map<string, number>()
   readonly #starting = new Map<Lease, ReservedStart>()
   /** When the values that wait for their rate may try again. */
   readonly #wakeMs = new Map<string, number>()
   readonly #wakes = new PriorityQueue<{ key: string; atMs: number }>(({ atMs }) => atMs)
-  /** The values that wait for their rate, and have only reserved starts. */
+  /** The values that wait for their rate without a time to wake, because all their starts are only reserved. */
   readonly #undated = new Set<string>()
   readonly #timer: WakeTimer
   #isStopped = false
@@ -95,8 +95,8 @@ export class ValueLimits implements JobLimits {
 
   allows(key: string): boolean {
     if (this.#isStopped) return false
-    const places = (this.#places.get(key) ?? 0) + this.#group.busyCount(this.by!, key)
-    if (places >= this.#concurrency) return false
+    const slots = (this.#slots.get(key) ?? 0) + this.#group.busyCount(this.by!, key)
+    if (slots >= this.#concurrency) return false
     if (this.#rates === undefined) return true
     if (!this.#areStartsLoaded) return false
     const untilMs = this.#starts.waitUntilMs(this.#rates, key)
@@ -109,7 +109,7 @@ export class ValueLimits implements JobLimits {
   /** Counts a delivery that was just reserved. */
   take(lease: Lease): void {
     if (lease.key === undefined) return
-    this.#countPlace(lease.key, 1)
+    this.#countSlot(lease.key, 1)
     if (this.#rates === undefined) return
     const start = this.#starts.reserve(this.#rates, lease.key)
     this.#starting.set(lease, start)
@@ -128,11 +128,11 @@ export class ValueLimits implements JobLimits {
     void Promise.resolve().then(this.#group.serve)
   }
 
-  /** Frees the place of a delivery that has ended. */
+  /** Frees the slot of a delivery that has ended. */
   release(lease: Lease): void {
     this.begin(lease)
     if (lease.key === undefined) return
-    this.#countPlace(lease.key, -1)
+    this.#countSlot(lease.key, -1)
     this.#group.wake(lease.key)
   }
 
@@ -170,22 +170,22 @@ export class ValueLimits implements JobLimits {
     this.#group.serve()
   }
 
-  /** Running jobs go on, and use the places of their new values. */
+  /** Running jobs go on, and use the slots of their new values. */
   #regroup(by: string | undefined): void {
     this.by = by
-    this.#places.clear()
+    this.#slots.clear()
     this.#undated.clear()
     for (const lease of this.#group.leases()) {
       lease.key = this.keyOf(lease.event)
-      if (lease.key !== undefined) this.#countPlace(lease.key, 1)
+      if (lease.key !== undefined) this.#countSlot(lease.key, 1)
     }
     this.#group.regroup()
   }
 
-  #countPlace(key: string, change: number): void {
-    const count = (this.#places.get(key) ?? 0) + change
-    if (count > 0) this.#places.set(key, count)
-    else this.#places.delete(key)
+  #countSlot(key: string, change: number): void {
+    const count = (this.#slots.get(key) ?? 0) + change
+    if (count > 0) this.#slots.set(key, count)
+    else this.#slots.delete(key)
   }
 
   #wakeAt(key: string, atMs: number): void {

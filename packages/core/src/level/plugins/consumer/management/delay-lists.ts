@@ -1,6 +1,9 @@
 /**
- * Finds all delayed events of a cursor with their places in its record. Each retry has a delay of its own, so there may
- * be as many spans as events, and neighbouring spans share a reader.
+ * Finds all delayed events of a cursor, for `retryNow`. The cursor's record stores delays for *spans*, which are ranges
+ * of sequences, or of ids if the consumer has several topics. An event's *place* is its sequence or id accordingly, and
+ * an `EventPlace` is the range that stands for that one event.
+ *
+ * Each retry has a delay of its own, so there may be as many spans as events, and neighbouring spans share a reader.
  */
 import type { AbortSignalLike } from '../../../../contract/api/abort-signal.js'
 import type { LogEvent } from '../../../../contract/api/log-event.js'

@@ -2,8 +2,8 @@
  * Ends the delays of a consumer's jobs, as `EventLog.retryNow` does.
  *
  * The call reads the delayed events of the stored cursor while the workers go on, and ends their delays in steps. A running
- * group overwrites the record from its memory, so each step changes both the record and that memory in the same turn.
- * The search only moves forward, so a job that fails again during the call keeps its new delay.
+ * group overwrites the record from its memory, so each step changes both the record and that memory in one synchronous
+ * callback. The search only moves forward, so a job that fails again during the call keeps its new delay.
  */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import type { ReadTopics } from '../../../../contract/api/read-api.js'

@@ -1,6 +1,7 @@
 /**
- * The jobs that a source has begun, and that the queries of its heir leave out. The heir must not pass over them, so it
- * gets them as `InterruptedEvents`, with a retired query that finds them.
+ * When a consumer changes its topics, its new cursor (the *heir*) continues from the earlier ones (the *sources*). This
+ * file finds the jobs that a source has begun, and that the heir's queries leave out. The heir must not skip them, so
+ * its record lists them as `InterruptedEvents`, with a retired query: one that finds begun jobs, but no new ones.
  */
 import { readsTopic } from '../../../../contract/arguments/position.js'
 import { matchesEvent } from '../../../../contract/arguments/event-match.js'
@@ -16,7 +17,7 @@ import { LogProgress } from '../progress/log-progress.js'
 import { TopicProgress } from '../progress/topic-progress.js'
 import { InterruptedEvents } from '../queries/interrupted-events.js'
 
-/** Returns their ids. */
+/** Returns the ids of those jobs for one source. */
 export async function unwantedBegunJobs(
   { readFrom }: CursorContext,
   { topics: { selector }, record }: SameNameCursor,

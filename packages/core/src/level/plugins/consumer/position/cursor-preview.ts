@@ -1,4 +1,7 @@
-/** A copy of a stored cursor in memory. A group that works on it finds out what is to do, and changes nothing. */
+/**
+ * Lets `idle()` ask whether a consumer without workers has work left. It gives a temporary consumer group a copy of the
+ * stored cursor in memory, so that the group can search for events without taking the cursor over.
+ */
 import { hasNoPosition } from '../../../cursor/same-name-cursors.js'
 import { newCursor } from '../../../../contract/format/cursor-entry.js'
 import type { CursorRecord } from '../../../../contract/format/cursor-record.js'
@@ -24,12 +27,12 @@ export function cursorPreview(
         // As in the store, the caller goes on before its change runs.
         await Promise.resolve()
         const changed = (copy = change(copy))
-        const known = stored
+        const original = stored
         // The stored lag would count trimmed events until a worker runs.
-        if (seesAll && known !== undefined && openOf(changed) < openOf(known)) {
+        if (seesAll && original !== undefined && openOf(changed) < openOf(original)) {
           stored = undefined
           await cursors.change(topic, consumer, (before) =>
-            isSameState(before, known)
+            isSameState(before, original)
               ? { ...before, id: changed.id, ahead: changed.ahead }
               : before,
           )

@@ -46,17 +46,18 @@ export interface GroupCursorContext {
     position: CheckedPosition,
     placement: Placement,
   ): Promise<CursorRecord>
-  /** See `inheritProgress`. */
+  /** Continues from the cursors that the consumer's name had with other topics, if there are any. */
   inherit(heir: Omit<Heir, 'isOver'>): Promise<void>
 }
 
+/** An event that becomes a dead letter, and the append that writes the letter. */
 interface GivenUp {
   readonly task: Task
   readonly letter: AppendPart
 }
 
 export class GroupCursor {
-  /** Undefined until the takeover or a later change has told. */
+  /** Undefined until the takeover has read the record, or the consumer is paused or resumed. */
   isPaused: boolean | undefined
   readonly #context: GroupCursorContext
   readonly #topics: CursorTopics
@@ -65,6 +66,7 @@ export class GroupCursor {
   readonly #wanted: WantedEvents
   readonly #onWorkers: (stored: number | undefined) => void
   readonly #onFailure: (error: unknown) => void
+  /** The fencing token, which each takeover raises. Undefined before the takeover. */
   #session: number | undefined
   #progress: Progress
   #replays = new ReplayProgress()
@@ -126,7 +128,7 @@ export class GroupCursor {
     return this.#session !== undefined
   }
 
-  /** True once the group has begun to take over the cursor; see `Heir.claim`. */
+  /** True once the group has begun to take over the cursor. Consumers that would inherit from it then wait. */
   get isClaimed(): boolean {
     return this.#isClaimed
   }
@@ -382,7 +384,10 @@ export class GroupCursor {
     this.#stopTimer?.()
   }
 
-  /** Changes the record apart from its progress. Before the takeover it does nothing, because that makes up for it. */
+  /**
+   * Changes the record apart from its progress. Before the takeover it does nothing, because the takeover stores the
+   * workers and reports a loss itself.
+   */
   async #amend(change: (record: CursorRecord) => CursorRecord): Promise<void> {
     if (!this.isOwned) return
     const { name } = this.#topics

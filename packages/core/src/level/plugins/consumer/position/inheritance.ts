@@ -1,6 +1,11 @@
 /**
  * Lets a consumer continue from the cursors that its name had with other topics; see `ConsumerOptions.inheritProgress`.
  * After a crash between the steps, the next start repeats them. A replayed dead letter may then count as failed again.
+ *
+ * The consumer with the new topics is the *heir*, and the earlier cursors are its *sources*. The heir waits until their
+ * workers have stopped, stores what they have finished, takes their replayed dead letters, and deletes each source
+ * whose topics it covers. The cursors of workflows and projections take no part. That includes a *router*, the consumer
+ * that passes events on to a workflow journal.
  */
 import { type CursorTopics, areAmong } from '../../../../contract/arguments/cursor-topics.js'
 import type { CheckedQuery } from '../../../../contract/arguments/event-query.js'
@@ -36,7 +41,7 @@ import {
   waitsForWorkersWarning,
 } from '../../../../contract/consumer/consumer-warnings.js'
 import { queriesWithBegunJobs, unwantedBegunJobs } from './begun-jobs.js'
-import type { InheritanceTurns } from './inheritance-turns.js'
+import type { InheritanceLock } from './inheritance-lock.js'
 import { InterruptedEvents } from '../queries/interrupted-events.js'
 import { hasInherited } from '../../../cursor/ceded-topics.js'
 import { strongestHold } from '../../../../contract/cursor/hold-option.js'
@@ -64,10 +69,10 @@ export interface Heir {
 /** The workers that run in this log. `topics` is the name of their topics. */
 export interface RunningWorkers {
   /** Whether workers have claimed the consumer's cursor, or are storing their last acknowledgements. */
-  areAt(topics: string, consumer: string): boolean
+  areActive(topics: string, consumer: string): boolean
   /** Resolves when any group has ended. */
   nextEnd(): Promise<void>
-  readonly turns: InheritanceTurns
+  readonly inheritanceLock: InheritanceLock
 }
 
 /** Inherits if the consumer should. Ends with its cursor claimed. */
@@ -91,7 +96,7 @@ async function hasOldHold(
   try {
     const names = await new SameNameCursors(context).holding(topics.selector, consumer)
     for (const name of names) {
-      const isLeft = name !== topics.name && !workers.areAt(name, consumer)
+      const isLeft = name !== topics.name && !workers.areActive(name, consumer)
       if (!isLeft || (await isManaged(context, name, consumer))) continue
       if (!(await mayBeRouter(context, name, consumer))) return true
     }
@@ -110,16 +115,19 @@ async function inheritAndClaim(
 ): Promise<void> {
   const { topics, consumer } = heir
   while (!heir.isOver()) {
-    const look = await workers.turns.lookBetween(consumer, () => checkedSourcesOf(context, heir))
-    if (!look.isCurrent()) continue
-    const sources = look.found
+    const read = await workers.inheritanceLock.readWhenFree(consumer, () =>
+      checkedSourcesOf(context, heir),
+    )
+    if (!read.isCurrent()) continue
+    const sources = read.found
     if (sources.length === 0) return heir.claim()
-    const isBusy = (): boolean => sources.some((one) => workers.areAt(one.topics.name, consumer))
+    const isBusy = (): boolean =>
+      sources.some((one) => workers.areActive(one.topics.name, consumer))
     if (context.cursors.importEnd !== undefined) await context.cursors.importEnd
     else if (isBusy()) await keepEnd(context, heir, sources)
     else {
       heir.claim()
-      return workers.turns.run(consumer, () => inherit(context, heir, sources))
+      return workers.inheritanceLock.run(consumer, () => inherit(context, heir, sources))
     }
     while (isBusy() && !heir.isOver()) {
       heir.warn(waitsForWorkersWarning(consumer, topics.name))
@@ -302,13 +310,13 @@ async function storeInheritance(
     if (!isStored) return before
     const isNew = hasNoPosition(before)
     const placed = isNew ? { ...before, ...place } : before
-    const known = (isNew ? undefined : before.inherited) ?? nothingInherited
+    const earlier = (isNew ? undefined : before.inherited) ?? nothingInherited
     const inherited: InheritedWork = {
       sources: [
-        ...known.sources.filter((source) => !names.includes(source.topics)),
+        ...earlier.sources.filter((source) => !names.includes(source.topics)),
         ...sources.map((one) => ({ topics: one.topics.name, session: one.record.session })),
       ],
-      finished: [...known.finished, ...finished, ...(isNew && added ? [added] : [])],
+      finished: [...earlier.finished, ...finished, ...(isNew && added ? [added] : [])],
     }
     return {
       ...placed,

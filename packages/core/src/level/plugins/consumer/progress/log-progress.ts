@@ -1,3 +1,8 @@
+/**
+ * Tracks what a consumer of several topics has done, by the ids of events. Everything after the cursor's position is
+ * divided into *spans*: ranges of ids whose events have the same attempts and delay, or are all *settled*, which means
+ * that they need no further delivery. Each event stands for the ids from behind the previous event up to its own.
+ */
 import type { EventReference } from '../../../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import type { CursorRecord } from '../../../../contract/format/cursor-record.js'

@@ -1,3 +1,8 @@
+/**
+ * Tracks the dead letters that were replayed to a consumer, for each dead-letter topic. The state is kept in *spans*:
+ * ranges of sequences whose letters have the same attempts and delay, or are all *settled*, which means that they need
+ * no further delivery. A letter gets a *task*, with a made-up sequence that no event has, when the group queues it.
+ */
 import type { GivenBack, GivenLetter } from '../../../cursor/cursor-news.js'
 import {
   type EventPlace,
@@ -56,39 +61,39 @@ export class ReplayProgress implements TaskProgress {
 
   /** Adds dead letters that went back to the consumer. */
   give({ topic, letters }: Omit<GivenBack, 'isStored'>): void {
-    const known = this.#topics.getOrInsertComputed(topic, () => ({
+    const state = this.#topics.getOrInsertComputed(topic, () => ({
       firstId: letters[0]!.id,
       spans: new EventSpans(0n, noWorkAhead, 0n, 0),
       begun: new Set(),
       waiting: 0,
     }))
-    if (letters[0]!.id < known.firstId) known.firstId = letters[0]!.id
-    const { spans } = known
+    if (letters[0]!.id < state.firstId) state.firstId = letters[0]!.id
+    const { spans } = state
     for (const { sequence, after } of letters) {
-      // It may wait already, if somebody moved the cursor back that notes what went back.
-      if (isOpen(known, sequence)) continue
+      // It may wait already, if somebody has rewound the cursor that records the replays.
+      if (isOpen(state, sequence)) continue
       if (spans.last < after) spans.set(spans.last, BigInt(after), settled)
       spans.set(BigInt(after), BigInt(sequence), undelivered)
-      known.waiting++
+      state.waiting++
     }
   }
 
   /** Returns the task of a dead letter, if it waits and nobody handles it yet. */
   begin(topic: string, letter: GivenLetter): Task | undefined {
     const { sequence } = letter
-    const known = this.#topics.get(topic)
-    if (known === undefined || !isOpen(known, sequence) || known.begun.has(sequence))
+    const state = this.#topics.get(topic)
+    if (state === undefined || !isOpen(state, sequence) || state.begun.has(sequence))
       return undefined
-    known.begun.add(sequence)
-    known.waiting = Math.max(known.waiting - 1, 0)
+    state.begun.add(sequence)
+    state.waiting = Math.max(state.waiting - 1, 0)
     const task: ReplayTask = { topic, id: letter.id, sequence: ++this.#last, letter }
     return task
   }
 
   /** Whether a dead letter went back and is not handled. */
   waits(topic: string, sequence: number): boolean {
-    const known = this.#topics.get(topic)
-    return known !== undefined && isOpen(known, sequence)
+    const state = this.#topics.get(topic)
+    return state !== undefined && isOpen(state, sequence)
   }
 
   /** The last sequence of the topic that is known to have gone back. */
@@ -98,19 +103,19 @@ export class ReplayProgress implements TaskProgress {
 
   /**
    * Records that nothing is left of the dead letters behind `after`, up to `to`: they were trimmed.
-   * `firstId` is the first id when somebody looked.
+   * `firstId` is the topic's `firstId` at the start of the caller's search.
    */
   gone(topic: string, firstId: bigint, after: number, to: number): void {
-    const known = this.#topics.get(topic)
+    const state = this.#topics.get(topic)
     // Others may have gone back since then.
-    if (known?.firstId !== firstId || to <= after) return
-    known.spans.set(BigInt(after), BigInt(to), settled)
+    if (state?.firstId !== firstId || to <= after) return
+    state.spans.set(BigInt(after), BigInt(to), settled)
   }
 
   /** Records that all dead letters of the topic have a task. */
   foundAll(topic: string): void {
-    const known = this.#topics.get(topic)
-    if (known !== undefined) known.waiting = 0
+    const state = this.#topics.get(topic)
+    if (state !== undefined) state.waiting = 0
   }
 
   attempts(task: Task): number {

@@ -7,15 +7,15 @@ import { PostponedEvents } from '../../../../contract/format/postponed-events.js
 import { SequenceRanges } from '../../../../contract/format/sequence-ranges.js'
 import type { Progress } from './progress.js'
 
-/** Progress by sequences, for a consumer of one topic. */
+/** Progress by sequences, for a consumer of one topic. An event is *settled* once it needs no further delivery. */
 export class TopicProgress implements Progress {
   /** All events up to this one are settled, and `record` has returned that. */
-  #floor: EventReference
+  #position: EventReference
   /** The last sequence read from the topic. */
   #read: number
   /** The stored record has no delivery after this sequence. */
   readonly #storedTo: number
-  /** Settled events after the floor. */
+  /** Settled events after the position. */
   readonly #settled: SequenceRanges
   readonly #attempts: DeliveryAttempts
   readonly #postponed: PostponedEvents
@@ -25,7 +25,7 @@ export class TopicProgress implements Progress {
   /** Starts from the stored record, at `now` on the wall clock and `nowMs` in monotonic time. */
   constructor(record: CursorRecord = newCursorRecord, now = 0n, nowMs = 0) {
     const { id, sequence } = record
-    this.#floor = { id, sequence }
+    this.#position = { id, sequence }
     this.#read = sequence
     this.#storedTo = Math.max(record.deliveredTo, record.postponed?.ranges.at(-1)?.to ?? 0)
     // Earlier versions may have stored ranges that begin before the position.
@@ -47,7 +47,7 @@ export class TopicProgress implements Progress {
   }
 
   get settledId(): bigint {
-    return this.#floor.id
+    return this.#position.id
   }
 
   read(event: LogEvent): LogEvent | undefined {
@@ -57,8 +57,8 @@ export class TopicProgress implements Progress {
     // The events in between were trimmed or do not match: no program will acknowledge them.
     if (from <= to) this.#skip(from, to, id - 1n)
     this.#read = Math.max(this.#read, sequence)
-    // `settled` no longer contains events up to the floor.
-    return sequence > this.#floor.sequence && !this.#settled.has(sequence) ? event : undefined
+    // `#settled` no longer contains the events up to the position.
+    return sequence > this.#position.sequence && !this.#settled.has(sequence) ? event : undefined
   }
 
   pass({ id, sequence }: EventReference): boolean {
@@ -73,7 +73,7 @@ export class TopicProgress implements Progress {
   }
 
   delivered({ sequence }: EventReference, attempt: number): void {
-    const begun = Math.max(this.#attempts.deliveredTo, this.#floor.sequence)
+    const begun = Math.max(this.#attempts.deliveredTo, this.#position.sequence)
     const isNext = sequence <= begun + 1
     const undelivered = isNext ? [] : this.#settled.missing(begun + 1, sequence - 1)
     this.#attempts.delivered(sequence, attempt, undelivered)
@@ -111,9 +111,9 @@ export class TopicProgress implements Progress {
   }
 
   record(before: CursorRecord, updatedAt: bigint, nowMs: number): CursorRecord {
-    const next = this.#settled.takeFrom(this.#floor.sequence + 1)
+    const next = this.#settled.takeFrom(this.#position.sequence + 1)
     if (next !== undefined) {
-      this.#floor = { id: next.toId, sequence: next.to }
+      this.#position = { id: next.toId, sequence: next.to }
       // An earlier group may have settled events that this one has not read yet.
       this.#read = Math.max(this.#read, next.to)
       this.#attempts.settledTo(next.to)
@@ -123,7 +123,7 @@ export class TopicProgress implements Progress {
     const acknowledged = this.#settled.toArray()
     const postponed = this.#postponed.toRecord(updatedAt, nowMs)
     const attempts = this.#attempts.toRecord()
-    return { ...before, ...this.#floor, updatedAt, acknowledged, ...attempts, postponed }
+    return { ...before, ...this.#position, updatedAt, acknowledged, ...attempts, postponed }
   }
 
   #skip(from: number, to: number, toId: bigint): void {

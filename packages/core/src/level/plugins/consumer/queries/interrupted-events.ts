@@ -1,5 +1,6 @@
 /**
- * Events whose counts and delays do not show what has happened to them:
+ * The ids of events that a consumer has begun, although the attempts and delays in its cursor do not show what has
+ * happened to them. The cursor stores these ids as a special entry in its list of queries. There are three cases:
  *
  * - Their first attempt was postponed, and does not count. Their handlers have begun, so a narrower query must not pass
  *   over them as it does with new events.
@@ -17,7 +18,10 @@ import type { Lease } from '../group-instance.js'
 export class InterruptedEvents {
   readonly ids = new Set<bigint>()
 
-  /** Takes a postponed event. While the cursor has a delay for it, that tells enough, and thousands may have one. */
+  /**
+   * Records a postponed event, unless it has a delay. A stored delay shows that it has begun, and thousands may have
+   * one.
+   */
   notePostponed({ event, attempt }: Lease, hasDelay: boolean): void {
     if (hasDelay) this.settle(event)
     else if (attempt === 1) this.ids.add(event.id)
@@ -27,14 +31,14 @@ export class InterruptedEvents {
     if (this.ids.size > 0) this.ids.delete(id)
   }
 
-  /** Returns the real queries. */
+  /** Takes the ids from the stored list, and returns the real queries in it. */
   restore(stored: readonly StoredQuery[]): StoredQuery[] {
     this.ids.clear()
     for (const id of interruptedIdsOf(stored)) this.ids.add(id)
     return stored.filter((query) => !isInterruptedQuery(query))
   }
 
-  /** Adds those after the position to the queries. */
+  /** Adds the entry with the ids after the cursor's position to the queries. */
   addTo(queries: StoredQuery[], positionId: bigint): StoredQuery[] {
     for (const id of this.ids) if (id <= positionId) this.ids.delete(id)
     if (this.ids.size > 0) queries.push(interruptedQuery(this.ids))

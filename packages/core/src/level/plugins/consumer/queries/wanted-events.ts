@@ -24,11 +24,11 @@ import { WakeTimer } from '../wake-timer.js'
 /** No text of a query starts with this. */
 const restoredPrefix = '\u0000'
 
-interface KnownQuery {
+interface TrackedQuery {
   /** What the consumer reads for it. That may be too much if it `isRestored`. */
   readonly query: CheckedQuery | undefined
   readonly hashed: HashedQuery
-  /** True if only the cursor tells of it. */
+  /** True if it comes from the stored cursor, which has only hashes of its tags, and no instance has named it since. */
   readonly isRestored: boolean
   /** True once its retirement needs no more report. */
   isReported: boolean
@@ -53,7 +53,7 @@ export class WantedEvents {
   /** The stored position; undefined before the group has taken over the cursor. */
   #positionId: bigint | undefined
   /** By their texts, with a prefix if they are restored. */
-  readonly #queries = new Map<string, KnownQuery>()
+  readonly #queries = new Map<string, TrackedQuery>()
 
   constructor(clock: Clock, elapsedMs: () => number, on: WantedListener) {
     this.#elapsedMs = elapsedMs
@@ -78,7 +78,7 @@ export class WantedEvents {
     return (
       this.differ &&
       ![...this.#queries.values()].some(
-        (known) => matches(known, event) && this.#starts.applies(known.hashed, event.id),
+        (tracked) => matches(tracked, event) && this.#starts.applies(tracked.hashed, event.id),
       )
     )
   }
@@ -86,8 +86,8 @@ export class WantedEvents {
   /** Whether an instance wants the event that is present, or one that may return. */
   whoWants(event: LogEvent): 'present' | 'absent' | 'nobody' {
     let latestMs = -Infinity
-    for (const known of this.#queries.values()) {
-      if (known.untilMs > latestMs && matches(known, event)) latestMs = known.untilMs
+    for (const tracked of this.#queries.values()) {
+      if (tracked.untilMs > latestMs && matches(tracked, event)) latestMs = tracked.untilMs
     }
     if (latestMs === Infinity) return 'present'
     return latestMs > this.#elapsedMs() ? 'absent' : 'nobody'
@@ -100,10 +100,10 @@ export class WantedEvents {
     )
     const before = [...this.#queries].filter(([, { untilMs }]) => untilMs === Infinity)
     if (before.length === present.size && before.every(([text]) => present.has(text))) return
-    for (const [, known] of before) known.untilMs = this.#elapsedMs() + absentQueryMs
+    for (const [, tracked] of before) tracked.untilMs = this.#elapsedMs() + absentQueryMs
     for (const [text, query] of present) {
       const hashed = HashedQuery.of(query)
-      if (!this.#knows(hashed.text)) this.#starts.set(hashed, aheadId)
+      if (!this.#hasQuery(hashed.text)) this.#starts.set(hashed, aheadId)
       this.#queries.delete(restoredPrefix + hashed.text)
       this.#queries.set(text, {
         query,
@@ -130,7 +130,7 @@ export class WantedEvents {
     // A program whose instances agreed has ended, and starts with another query: that is no restart.
     const isReplaced = stored.filter(({ waitMs }) => waitMs > 0).length === 1
     for (const { text, waitMs } of stored) {
-      if (this.#knows(text)) continue
+      if (this.#hasQuery(text)) continue
       const hashed = new HashedQuery(text)
       const untilMs = this.#elapsedMs() + (isReplaced ? 0 : waitMs)
       this.#queries.set(restoredPrefix + text, {
@@ -177,7 +177,7 @@ export class WantedEvents {
     this.#timer.stop()
   }
 
-  #knows(text: string): boolean {
+  #hasQuery(text: string): boolean {
     return [...this.#queries.values()].some(({ hashed }) => hashed.text === text)
   }
 
@@ -208,7 +208,7 @@ export class WantedEvents {
     const all = [...this.#queries.values()]
     const active = all.filter(({ untilMs }) => untilMs > nowMs).map(({ hashed }) => hashed)
     const retired = all.filter(({ untilMs, isReported }) => untilMs <= nowMs && !isReported)
-    for (const known of retired) known.isReported = true
+    for (const tracked of retired) tracked.isReported = true
     if (retired.some(({ hashed }) => !hashed.isWithin(active))) this.#on.narrowed(this.#positionId)
   }
 
@@ -219,12 +219,12 @@ export class WantedEvents {
     )
     absent.sort(([, one], [, other]) => one.untilMs - other.untilMs)
     const tooMany = absent.slice(0, -absentQueriesMax)
-    for (const [, known] of tooMany) known.untilMs = -Infinity
+    for (const [, tracked] of tooMany) tracked.untilMs = -Infinity
     this.#reportRetired()
     for (const [text] of tooMany) this.#forget(text)
     // A retired query for all events finds the retries of the forgotten ones. It does not count for the limit.
     // Over several topics, it also finds the events that were passed over between them.
-    if (tooMany.length > 0 && !this.#knows('')) {
+    if (tooMany.length > 0 && !this.#hasQuery('')) {
       this.#queries.set(restoredPrefix, {
         query: undefined,
         hashed: new HashedQuery(''),
@@ -241,7 +241,7 @@ export class WantedEvents {
   }
 }
 
-function matches({ query, hashed, isRestored }: KnownQuery, event: LogEvent): boolean {
+function matches({ query, hashed, isRestored }: TrackedQuery, event: LogEvent): boolean {
   return isRestored ? hashed.matches(hashedLabels(event)) : matchesEvent(query, event)
 }
 

@@ -38,7 +38,7 @@ export interface DeliverySourceContext {
   readFrom(topic: string, id: bigint): EventReader
   /** Whether the topics have an event after this id that matches. */
   hasAfter(topics: CheckedTopics, id: bigint, match: CheckedQuery | undefined): Promise<boolean>
-  /** See `damageBefore`. */
+  /** The error for damaged events right before this one, if there are any. */
   damageBefore(event: LogEvent): Promise<Error | undefined>
   /** True if memory knows that a trim has removed the event. */
   isTrimmed(task: Task): boolean
@@ -71,13 +71,15 @@ export class DeliverySource {
   #readId = 0n
   /** Its sequence, if the source reads one topic. */
   #readSequence = 0
-  /** Replayed dead letters that lack their places in the lanes. Nothing starts until they have them. */
-  #unplaced: Job[] = []
+  /**
+   * Replayed dead letters that are not queued yet. Nothing starts until they are, because `orderBy` may put them first.
+   */
+  #pendingReplays: Job[] = []
   /** The jobs whose events a read has not found. */
   readonly #gone = new WeakSet<Job>()
   /** True while the source takes over the cursor or reads an event again; other deliveries wait. */
   #preparing = false
-  /** True while a retry waits, because the reader may find a new event for this turn. */
+  /** True while a retry waits, because the reader may find a new event, which should go first. */
   #awaitsNew = false
   #closed = false
   /** Number of calls of `forget`. */
@@ -121,7 +123,8 @@ export class DeliverySource {
   next(cursor: GroupCursor): NextDelivery | undefined {
     this.start(cursor)
     if (this.#preparing) return undefined
-    if (this.#unplaced.length > 0) return this.#prepare(cursor, () => this.#placeReplays(cursor))
+    if (this.#pendingReplays.length > 0)
+      return this.#prepare(cursor, () => this.#enqueueReplays(cursor))
     for (;;) {
       this.#readOn(cursor)
       const hadNew = this.jobs.hasNextNew
@@ -142,7 +145,7 @@ export class DeliverySource {
     }
   }
 
-  /** Takes over the cursor, unless that is done or under way. */
+  /** Takes over the cursor, unless that is done or in flight. */
   start(cursor: GroupCursor): void {
     if (!this.#preparing && !cursor.isOwned) this.#prepare(cursor, () => this.#begin(cursor))
   }
@@ -185,7 +188,7 @@ export class DeliverySource {
 
   /** Drops the events that were read, because the next cursor has another position. */
   restart(): void {
-    this.#unplaced = []
+    this.#pendingReplays = []
     this.jobs.reset(this.#orders)
     void this.#upcoming?.close()
     this.#upcoming = undefined
@@ -237,7 +240,7 @@ export class DeliverySource {
       consumer: this.#consumer,
       isOver: () => cursor.isOver || this.#closed,
       found: (task: Task, letter: LogEvent) =>
-        this.#place(this.#replayJob(cursor, task), originalOf(letter)),
+        this.#enqueue(this.#replayJob(cursor, task), originalOf(letter)),
     }
     for (const letters of cursor.replays.topics) {
       await findReplays(search, letters, this.#context.readFrom(letters.topic, letters.firstId))
@@ -250,7 +253,7 @@ export class DeliverySource {
   replay(cursor: GroupCursor, { topic, letters }: Omit<GivenBack, 'isStored'>): void {
     for (const letter of letters) {
       const task = cursor.replays.begin(topic, letter)
-      if (task !== undefined) this.#unplaced.push(this.#replayJob(cursor, task))
+      if (task !== undefined) this.#pendingReplays.push(this.#replayJob(cursor, task))
     }
   }
 
@@ -263,17 +266,17 @@ export class DeliverySource {
     return job
   }
 
-  /** Only the event tells the lanes and the value of a job. */
-  async #placeReplays(cursor: GroupCursor): Promise<void> {
+  /** Reads the events if necessary, because only they have the values of `orderBy` and `limitEach`. */
+  async #enqueueReplays(cursor: GroupCursor): Promise<void> {
     const needsEvents = this.jobs.isOrdered || this.jobs.hasValues
-    for (const job of this.#unplaced.splice(0)) {
+    for (const job of this.#pendingReplays.splice(0)) {
       const event = needsEvents ? await this.#read(job.task) : undefined
       if (cursor.isOver || this.#closed) return
-      this.#place(job, event)
+      this.#enqueue(job, event)
     }
   }
 
-  #place(job: Job, event: LogEvent | undefined): void {
+  #enqueue(job: Job, event: LogEvent | undefined): void {
     if (event !== undefined) this.jobs.enter(job.task, event)
     this.jobs.add(job, event)
   }
@@ -321,12 +324,12 @@ export class DeliverySource {
     this.#on.full(this.jobs.leaseCount, this.jobs.count)
   }
 
-  /** Whether an unread event may have its turn before those that wait: that of another value, or a retry. */
+  /** Whether an unread event may start before those that wait: that of another value, or a retry. */
   #looksAhead({ progress }: GroupCursor): boolean {
     return this.jobs.hasValues || progress.hasUnreadRetries
   }
 
-  /** Makes jobs of the events that the reader has, as far as the next turn needs them. */
+  /** Makes jobs of the events that the reader has, as far as the choice of the next job needs them. */
   #readOn(cursor: GroupCursor): void {
     while ((!this.jobs.hasNextNew || this.#looksAhead(cursor)) && !this.#isFull()) {
       const event = this.#upcoming!.take()

@@ -1,6 +1,7 @@
 /**
- * Keeps a removed event from blocking others. The job of a trimmed or deleted event leaves its lanes and becomes due, and
- * the group settles it at its turn. A redacted event leaves only the lanes of the tags that it has lost.
+ * Keeps a removed event from blocking others. The job of a trimmed or deleted event leaves its *lanes*, the queues of
+ * its values of `orderBy`, and becomes due. The group finishes it when it comes up for delivery. A redacted event
+ * leaves only the lanes of the tags that it has lost.
  *
  * A running job keeps its lanes until its delivery ends, because its handler works with the whole event.
  */

@@ -1,14 +1,15 @@
 /**
- * The value of the meta entries `limit:{name}` and `starts:{hashes}`. It has the times on the wall clock, and memory has
- * monotonic ones.
+ * Encodes the use of a limit, so that it survives a restart: its occupied slots and the recent starts of its jobs. The
+ * result is the value of a meta entry `limit:{name}` or `starts:{hashes}`. It has times on the wall clock, and memory
+ * has monotonic ones.
  */
 import type { Clock } from '../../../../contract/clock.js'
 import { RecordReader, RecordWriter } from '../../../../contract/format/record.js'
 import type { StartBatch, StartWindows } from './recent-starts.js'
 
 export interface LimitRecord {
-  /** The places of workers in other processes, by their ids. */
-  readonly places: ReadonlyMap<string, number>
+  /** The slots of workers in other processes, by their ids. */
+  readonly slots: ReadonlyMap<string, number>
   readonly windows: StartWindows
 }
 
@@ -23,11 +24,11 @@ export function momentOf({ clock, elapsedMs }: { clock: Clock; elapsedMs: () => 
 }
 
 export function encodeLimit(
-  { places, windows }: LimitRecord,
+  { slots, windows }: LimitRecord,
   { wallMs, nowMs }: Moment,
 ): Uint8Array {
-  const writer = new RecordWriter().number(places.size)
-  for (const [id, count] of places) writer.text(id).number(count)
+  const writer = new RecordWriter().number(slots.size)
+  for (const [id, count] of slots) writer.text(id).number(count)
   writer.number(windows.size)
   for (const [perMs, batches] of windows) {
     writer.number(perMs).number(batches.length)
@@ -46,7 +47,7 @@ export function decodeLimit(bytes: Uint8Array, { wallMs, nowMs }: Moment): Limit
     count: reader.number(),
   })
   return {
-    places: new Map(list(() => [reader.text(), reader.number()])),
+    slots: new Map(list(() => [reader.text(), reader.number()])),
     windows: new Map(list(() => [reader.number(), list(readBatch)])),
   }
 }

@@ -1,8 +1,9 @@
 /**
- * Keeps the stored use of a limit at or above the real one. The record may say too much, which only makes the next
- * log wait. That saves most writes: the record keeps the most places that each worker has held, so workers that take
- * turns need none, and each write books some starts in advance. The record becomes exact a little later, and when a
- * worker leaves or the log closes.
+ * Stores the use of a limit, that is its occupied slots and recent starts, for the log that opens after a restart. The
+ * stored use is always at or above the real one. The record may say too much, which only makes the next log wait. That
+ * saves most writes: the record keeps the most slots that each worker has held, so workers that take turns need none,
+ * and each write books some starts in advance. The record becomes exact a little later, and when a worker leaves or the
+ * log closes.
  */
 import type { Clock } from '../../../../contract/clock.js'
 import { queueBytesPerPayload } from '../../../../contract/limits.js'
@@ -33,8 +34,8 @@ export class LimitStore {
   readonly #context: LimitContext
   readonly #key: Uint8Array
   readonly #use: () => LimitUse
-  /** The places that the record has once `#written` resolves. */
-  #places: LimitRecord['places'] = new Map()
+  /** The slots that the record has once `#written` resolves. */
+  #slots: LimitRecord['slots'] = new Map()
   /** The record covers so many further starts until this time. */
   #booked = { count: 0, untilMs: 0 }
   #exists = false
@@ -56,17 +57,17 @@ export class LimitStore {
       decodeLimit(bytes, momentOf(this.#context)),
     )
     this.#exists = true
-    this.#places = record.places
+    this.#slots = record.slots
     restore(record)
   }
 
-  /** Resolves when the record has these places, and so many new starts. */
-  cover(places: LimitRecord['places'], starts: number): Promise<void> {
+  /** Resolves when the record has these slots, and so many new starts. */
+  cover(slots: LimitRecord['slots'], starts: number): Promise<void> {
     const booked = this.#booked
-    const hasPlaces = [...places].every(([id, count]) => count <= (this.#places.get(id) ?? 0))
+    const hasSlots = [...slots].every(([id, count]) => count <= (this.#slots.get(id) ?? 0))
     const hasStarts = starts <= (this.#context.elapsedMs() < booked.untilMs ? booked.count : 0)
-    if (hasPlaces && hasStarts) booked.count -= starts
-    else this.#write(bookedStartsShare, this.#places)
+    if (hasSlots && hasStarts) booked.count -= starts
+    else this.#write(bookedStartsShare, this.#slots)
     this.correctLater()
     return this.#written
   }
@@ -92,19 +93,19 @@ export class LimitStore {
     this.#stopTimer?.()
   }
 
-  /** Books this share of the rate in advance, and stores at least these places. */
-  #write(share: number, placesMin: LimitRecord['places']): void {
+  /** Books this share of the rate in advance, and stores at least these slots. */
+  #write(share: number, slotsMin: LimitRecord['slots']): void {
     if (this.#isStopped || this.#context.onlyReads()) return
-    const { places: used, windows, starting, countMin } = this.#use()
-    const places = new Map(placesMin)
-    for (const [id, held] of used) places.set(id, Math.max(held, places.get(id) ?? 0))
+    const { slots: used, windows, starting, countMin } = this.#use()
+    const slots = new Map(slotsMin)
+    for (const [id, held] of used) slots.set(id, Math.max(held, slots.get(id) ?? 0))
     const moment = momentOf(this.#context)
     const count = countMin === Infinity ? 0 : Math.floor(countMin * share)
     const untilMs = moment.nowMs + limitCorrectionMs
-    const record = { places, windows: withStarts(windows, starting + count, untilMs) }
-    this.#places = places
+    const record = { slots, windows: withStarts(windows, starting + count, untilMs) }
+    this.#slots = slots
     this.#booked = { count, untilMs }
-    this.#exists = places.size + record.windows.size > 0
+    this.#exists = slots.size + record.windows.size > 0
     const operation: StoreOperation = this.#exists
       ? { type: 'put', key: this.#key, value: encodeLimit(record, moment) }
       : { type: 'del', key: this.#key }

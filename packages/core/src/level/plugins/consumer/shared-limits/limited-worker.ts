@@ -1,10 +1,15 @@
-/** A worker as its limit sees it: what it holds, what it asks for, and what it is about to ask for. */
+/**
+ * A worker as its limit sees it: what it holds, what it asks for, and what it is about to ask for.
+ *
+ * A worker *claims* slots while it is expected to ask soon, or while its next event is being read. Workers with a lower
+ * priority must leave those slots free.
+ */
 import type { CheckedLimit } from '../../../../contract/consumer/limit-options.js'
-import { placeClaimMs } from '../tuning.js'
-import type { BusyReport } from './kept-places.js'
+import { slotClaimMs } from '../tuning.js'
+import type { BusyReport } from './kept-slots.js'
 
 /** What a limit needs to know of a delivery. */
-export interface LimitPlace {
+export interface LimitSlot {
   readonly stage: 'reserved' | 'sent' | 'begun'
   /** Undefined until the delivery has ended. */
   readonly outcome: unknown
@@ -13,7 +18,7 @@ export interface LimitPlace {
 }
 
 /** Connects a worker with its consumer group. */
-export interface WorkSource<Taken extends LimitPlace> {
+export interface WorkSource<Taken extends LimitSlot> {
   /** The same object for all workers of a consumer. */
   readonly consumer: object
   readonly maxInFlight: number
@@ -29,14 +34,14 @@ export interface WorkSource<Taken extends LimitPlace> {
   fail(error: unknown): void
 }
 
-interface PlaceRequest<Taken> {
+interface SlotRequest<Taken> {
   readonly countMax: number
   readonly taken: Taken[]
-  resolve(answer: Promise<Taken[]>): void
+  resolve(result: Promise<Taken[]>): void
   reject(error: unknown): void
 }
 
-export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
+export class LimitedWorker<Taken extends LimitSlot = LimitSlot> {
   readonly definition: CheckedLimit
   readonly source: WorkSource<Taken>
   /** Names the program across restarts of the log. Empty if the program has given no id. */
@@ -44,14 +49,14 @@ export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
   /** Its latest report, until the limit has applied it. */
   report: BusyReport | undefined
   readonly #elapsedMs: () => number
-  #requests: PlaceRequest<Taken>[] = []
-  /** Number of answers that wait for a write. */
-  #answering = 0
+  #requests: SlotRequest<Taken>[] = []
+  /** Number of calls of `resolveAfter` that wait for their write. */
+  #resolving = 0
   /** The most events that it has wanted to hold at the same time. */
   #capacity = 0
-  #notedPlaces = 0
+  #notedSlots = 0
   #hasWithdrawn = false
-  /** It has got or freed a place, so it is expected to ask again before this time. */
+  /** It has got or freed a slot, so it is expected to ask again before this time. */
   #expectedUntilMs = -Infinity
   /** Defined while its group reads. */
   #readingUntilMs: number | undefined
@@ -62,7 +67,7 @@ export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
     this.#elapsedMs = elapsedMs
   }
 
-  get places(): number {
+  get slots(): number {
     return this.source.inFlight()
   }
 
@@ -73,14 +78,14 @@ export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
   /** Resolves with at least one delivery. It may have ended while the limit was stored. */
   ask(countMax: number): Promise<Taken[]> {
     return new Promise((resolve, reject) => {
-      this.noteFreedPlaces(this.#elapsedMs())
+      this.noteFreedSlots(this.#elapsedMs())
       this.#requests.push({ countMax, taken: [], resolve, reject })
-      const wanted = Math.min(this.places + this.#askedCount, this.source.maxInFlight)
+      const wanted = Math.min(this.slots + this.#askedCount, this.source.maxInFlight)
       this.#capacity = Math.max(this.#capacity, wanted)
     })
   }
 
-  /** It gets and claims no more places. Its requests stay open until it leaves. */
+  /** It gets and claims no more slots. Its requests stay open until it leaves. */
   withdraw(): void {
     this.#hasWithdrawn = true
   }
@@ -89,22 +94,22 @@ export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
     for (const request of this.#requests.splice(0)) request.reject(reason)
   }
 
-  /** Returns whether the worker has freed a place since the last call. */
-  noteFreedPlaces(nowMs: number): boolean {
-    const hasFreed = this.places < this.#notedPlaces
-    this.#notedPlaces = this.places
+  /** Returns whether the worker has freed a slot since the last call. */
+  noteFreedSlots(nowMs: number): boolean {
+    const hasFreed = this.slots < this.#notedSlots
+    this.#notedSlots = this.slots
     if (hasFreed) this.#readingUntilMs = undefined
-    if (hasFreed || this.#answering > 0 || this.source.awaitsAck()) this.#expect(nowMs)
+    if (hasFreed || this.#resolving > 0 || this.source.awaitsAck()) this.#expect(nowMs)
     return hasFreed
   }
 
-  /** Returns 'now' if it can use a place at once, and otherwise how many it claims. */
+  /** Returns 'now' if it can use a slot at once, and otherwise how many it claims. */
   need(nowMs: number): 'now' | number {
-    const wanted = this.#hasWithdrawn ? 0 : this.#capacity - this.places
+    const wanted = this.#hasWithdrawn ? 0 : this.#capacity - this.slots
     if (wanted === 0 || (!this.asks && nowMs >= this.#expectedUntilMs)) return 0
     const work = this.source.peek()
     if (work === 'reading') {
-      this.#readingUntilMs ??= nowMs + placeClaimMs
+      this.#readingUntilMs ??= nowMs + slotClaimMs
       return nowMs < this.#readingUntilMs ? wanted : 0
     }
     this.#readingUntilMs = undefined
@@ -119,21 +124,21 @@ export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
   }
 
   /** Call it only after `need` has returned 'now'. */
-  takePlace(): Taken {
-    const place = this.source.take()
-    this.#requests.find(isOpen)!.taken.push(place)
-    this.#notedPlaces = this.places
+  takeSlot(): Taken {
+    const slot = this.source.take()
+    this.#requests.find(isOpen)!.taken.push(slot)
+    this.#notedSlots = this.slots
     this.#expect(this.#elapsedMs())
-    return place
+    return slot
   }
 
-  /** Answers the requests that have got a place, once `stored` has resolved. */
-  answerAfter(stored: Promise<void>): void {
+  /** Resolves the requests that have got a slot, once `stored` has resolved. */
+  resolveAfter(stored: Promise<void>): void {
     const served = this.#requests.filter(({ taken }) => taken.length > 0)
     this.#requests = this.#requests.slice(served.length)
-    this.#answering++
+    this.#resolving++
     const ready = stored.then(() => {
-      this.#answering--
+      this.#resolving--
       this.#expect(this.#elapsedMs())
     })
     for (const request of served) request.resolve(ready.then(() => request.taken))
@@ -144,10 +149,10 @@ export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
   }
 
   #expect(nowMs: number): void {
-    this.#expectedUntilMs = nowMs + placeClaimMs
+    this.#expectedUntilMs = nowMs + slotClaimMs
   }
 }
 
-function isOpen({ taken, countMax }: PlaceRequest<LimitPlace>): boolean {
+function isOpen({ taken, countMax }: SlotRequest<LimitSlot>): boolean {
   return taken.length < countMax
 }

@@ -2,30 +2,30 @@
  * One limit, which all workers that name it share. Every worker gets its events from the one process that writes the
  * log, so the limit decides in memory.
  *
- * Places. A worker with a limit asks here instead of in its group. Each event that it holds is a place in use, so
- * whatever ends a delivery frees its place: an ack, a timeout, a seek, the worker's end. The number of free places is
+ * Slots. A worker with a limit asks here instead of in its group. Each event that it holds is a slot in use, so
+ * whatever ends a delivery frees its slot: an ack, a timeout, a seek, the worker's end. The number of free slots is
  * the lowest that the concurrency and the rate of any present worker leave.
  *
- * Rate. A delivery counts against the rate from the moment it gets its place. Its window begins only when its program
+ * Rate. A delivery counts against the rate from the moment it gets its slot. Its window begins only when its program
  * has received it, so a slow write cannot move two starts closer together (`recent-starts.ts`).
  *
  * Priority. After each change, `#distribute` goes through the workers, the highest priority first. Among equals, the
- * consumer comes first that has waited longest for its turn. A worker gets a place if it asks and has an event. Two
+ * consumer comes first that has waited longest for its turn. A worker gets a slot if it asks and has an event. Two
  * short gaps would let a lower priority pass: a worker asks again only after its ack, and a group may have to read its
- * next event first. In these gaps the worker claims places, which lower priorities must leave free. A claim ends
- * after `placeClaimMs`, so a worker that hangs starves nobody (`limited-worker.ts`).
+ * next event first. In these gaps the worker claims slots, which lower priorities must leave free. A claim ends
+ * after `slotClaimMs`, so a worker that hangs starves nobody (`limited-worker.ts`).
  *
  * Restarts. Handlers in other processes outlive the log, and so does the memory of a rate-limited API. So a delivery
  * leaves only when the stored record covers it (`limit-store.ts`). The next log goes on with the stored starts, and
- * keeps the stored places until their workers have returned or stayed away (`kept-places.ts`).
+ * keeps the stored slots until their workers have returned or stayed away (`kept-slots.ts`).
  */
 import type { LimitDescription } from '../../../../contract/api/consumer-api.js'
 import { limitDiffersWarning } from '../../../../contract/consumer/consumer-warnings.js'
 import type { CheckedLimit } from '../../../../contract/consumer/limit-options.js'
 import { WakeTimer } from '../wake-timer.js'
-import { KeptPlaces } from './kept-places.js'
+import { KeptSlots } from './kept-slots.js'
 import { type LimitContext, LimitStore, type LimitUse } from './limit-store.js'
-import type { LimitedWorker, LimitPlace } from './limited-worker.js'
+import type { LimitedWorker, LimitSlot } from './limited-worker.js'
 import { RecentStarts } from './recent-starts.js'
 
 export class SharedLimit {
@@ -36,8 +36,8 @@ export class SharedLimit {
   #definitions: CheckedLimit[] = []
   readonly #starts = new RecentStarts()
   /** Deliveries that count against the rate, and that their programs have not received yet. */
-  readonly #starting = new Set<LimitPlace>()
-  readonly #kept: KeptPlaces
+  readonly #starting = new Set<LimitSlot>()
+  readonly #kept: KeptSlots
   readonly #store: LimitStore
   readonly #timer: WakeTimer
   /** Ends a limit without workers, once it has nothing to remember. */
@@ -55,7 +55,7 @@ export class SharedLimit {
     this.#onEnd = onEnd
     this.#timer = new WakeTimer(clock, elapsedMs, this.changed)
     this.#expiry = new WakeTimer(clock, elapsedMs, this.changed, 'background')
-    this.#kept = new KeptPlaces(clock, () => {
+    this.#kept = new KeptSlots(clock, () => {
       this.#store.correctLater()
       this.changed()
     })
@@ -70,17 +70,17 @@ export class SharedLimit {
     for (const one of this.#workers) one.source.warn(limitDiffersWarning(one.definition.name))
   }
 
-  /** Frees the places of the worker. */
+  /** Frees the slots of the worker. */
   leave(worker: LimitedWorker): void {
     if (!this.#workers.delete(worker)) return
     this.#redefine()
     void this.#store.correct()
   }
 
-  /** Like `leave`, for a worker whose server stops. Its handlers go on, so its places stay in use. */
+  /** Like `leave`, for a worker whose server stops. Its handlers go on, so its slots stay in use. */
   interrupt(worker: LimitedWorker): void {
     if (this.#state === 'open' && this.#workers.has(worker) && worker.source.outlivesLog())
-      this.#kept.add(worker.id, worker.places)
+      this.#kept.add(worker.id, worker.slots)
     this.leave(worker)
   }
 
@@ -90,7 +90,7 @@ export class SharedLimit {
     this.changed()
   }
 
-  /** Distributes the free places, once the caller has finished its changes. */
+  /** Distributes the free slots, once the caller has finished its changes. */
   readonly changed = (): void => {
     if (this.#isDue) return
     this.#isDue = true
@@ -103,7 +103,7 @@ export class SharedLimit {
   describe({ name, priority }: CheckedLimit): LimitDescription {
     const concurrency = this.#concurrency
     const rate = this.#starts.slowestRate
-    const running = this.#placesInUse
+    const running = this.#slotsInUse
     return { name, ...(concurrency < Infinity && { concurrency }), ...rate, priority, running }
   }
 
@@ -118,15 +118,15 @@ export class SharedLimit {
     return Math.min(...this.#definitions.map(({ concurrency = Infinity }) => concurrency))
   }
 
-  get #placesInUse(): number {
+  get #slotsInUse(): number {
     let count = this.#kept.count
-    for (const { places } of this.#workers) count += places
+    for (const { slots } of this.#workers) count += slots
     return count
   }
 
   async #load(): Promise<void> {
-    await this.#store.load(({ places, windows }) => {
-      for (const [id, count] of places) this.#kept.add(id, count)
+    await this.#store.load(({ slots, windows }) => {
+      for (const [id, count] of slots) this.#kept.add(id, count)
       this.#starts.restore(windows)
     })
     if (this.#state === 'ended') return
@@ -149,7 +149,7 @@ export class SharedLimit {
     const nowMs = this.#context.elapsedMs()
     this.#countStarts(nowMs)
     for (const worker of this.#workers) {
-      if (worker.noteFreedPlaces(nowMs)) this.#store.correctLater()
+      if (worker.noteFreedSlots(nowMs)) this.#store.correctLater()
       if (worker.report !== undefined) this.#kept.renew(worker.id, worker.report)
       worker.report = undefined
     }
@@ -160,34 +160,34 @@ export class SharedLimit {
   }
 
   #countStarts(nowMs: number): void {
-    for (const place of this.#starting) {
-      if (place.stage !== 'begun' && place.outcome === undefined) continue
-      this.#starting.delete(place)
-      if (place.isUnused === undefined) this.#starts.add(nowMs)
+    for (const slot of this.#starting) {
+      if (slot.stage !== 'begun' && slot.outcome === undefined) continue
+      this.#starting.delete(slot)
+      if (slot.isUnused === undefined) this.#starts.add(nowMs)
     }
   }
 
   #distribute(nowMs: number): void {
     const served = new Set<LimitedWorker>()
     const startsLeft = this.#starts.left(nowMs) - this.#starting.size
-    const free = Math.min(this.#concurrency - this.#placesInUse, startsLeft)
+    const free = Math.min(this.#concurrency - this.#slotsInUse, startsLeft)
     let given = 0
     for (; given < free; given++) {
       const worker = this.#nextWorker(free - given, nowMs)
       if (worker === undefined) break
-      const place = worker.takePlace()
-      if (startsLeft < Infinity) this.#starting.add(place)
+      const slot = worker.takeSlot()
+      if (startsLeft < Infinity) this.#starting.add(slot)
       this.#turns.set(worker, ++this.#turn).set(worker.source.consumer, this.#turn)
       served.add(worker)
     }
     if (given >= startsLeft) this.#timer.wakeAt(this.#starts.nextExpiryMs)
     if (given === 0) return
-    const stored = this.#store.cover(this.#lastingPlaces(), startsLeft < Infinity ? given : 0)
+    const stored = this.#store.cover(this.#lastingSlots(), startsLeft < Infinity ? given : 0)
     stored.catch((error: unknown) => this.#fail(error))
-    for (const worker of served) worker.answerAfter(stored)
+    for (const worker of served) worker.resolveAfter(stored)
   }
 
-  /** The worker that gets the next of the free places, if any does. */
+  /** The worker that gets the next of the free slots, if any does. */
   #nextWorker(free: number, nowMs: number): LimitedWorker | undefined {
     let claimed = 0
     // The claims that bind the present priority: those of higher ones, and of equals that already ask.
@@ -222,19 +222,19 @@ export class SharedLimit {
     const nowMs = this.#context.elapsedMs()
     this.#countStarts(nowMs)
     return {
-      places: this.#lastingPlaces(),
+      slots: this.#lastingSlots(),
       windows: this.#starts.windows(nowMs),
       starting: this.#starting.size,
       countMin: Math.min(...this.#definitions.map(({ count = Infinity }) => count)),
     }
   }
 
-  /** The places whose handlers would go on if this log ended now, by the ids of their workers. */
-  #lastingPlaces(): Map<string, number> {
+  /** The slots whose handlers would go on if this log ended now, by the ids of their workers. */
+  #lastingSlots(): Map<string, number> {
     const byId = this.#kept.byWorker()
     if (this.#concurrency === Infinity) return byId
-    for (const { id, places, source } of this.#workers)
-      if (places > 0 && source.outlivesLog()) byId.set(id, (byId.get(id) ?? 0) + places)
+    for (const { id, slots, source } of this.#workers)
+      if (slots > 0 && source.outlivesLog()) byId.set(id, (byId.get(id) ?? 0) + slots)
     return byId
   }
 

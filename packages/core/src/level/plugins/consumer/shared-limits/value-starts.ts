@@ -233,7 +233,7 @@ export class ValueStarts {
     const moment = momentOf(this.#context)
     const recent = value.starts.windows(moment.nowMs)
     const windows = withStarts(recent, value.starting, moment.nowMs + limitCorrectionMs)
-    return { type: 'put', key, value: encodeLimit({ places: new Map(), windows }, moment) }
+    return { type: 'put', key, value: encodeLimit({ slots: new Map(), windows }, moment) }
   }
 }
 

@@ -1,6 +1,7 @@
 /**
- * Whose turn it is, among the jobs that are due. Each value of `limitEach` has a line, and the lines take turns. Without
- * that option, all jobs share one line. Within a line, retries and new events alternate, so neither kind starves the other.
+ * Chooses the next job among those that are due, by round robin. Each value of `limitEach` has a queue, its *line*, and
+ * the lines take turns. Without that option, all jobs share one line. Within a line, retries and new events alternate,
+ * so neither kind starves the other.
  *
  * A line that its limit stops leaves the round until `wake` names it. So no step looks at more than one line that
  * cannot start, and a value without jobs has no line.

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import { NumberMap } from '../../../../contract/consumer/number-map.js'
 import { waitingPayloadBytesMax, waitingEventsMax } from '../tuning.js'
-import { type Job, placeOf } from '../job.js'
+import { type Job, withoutPayload } from '../job.js'
 
 /** The waiting jobs that have their events in memory. The group reads the events of the others again. */
 export class KeptEvents {
@@ -30,7 +30,7 @@ export class KeptEvents {
   drop(job: Job): void {
     this.release(job)
     job.event = undefined
-    job.task = placeOf(job.task)
+    job.task = withoutPayload(job.task)
   }
 
   dropAll(isStale: (event: LogEvent) => boolean): void {

@@ -1,19 +1,19 @@
 /**
  * Keeps events in order that share a value: a topic, or a tag such as `customer:4`. Each value has a lane with its
  * unsettled events, in the order of their ids. An event may start if it is the first in all its lanes, and no worker holds
- * another event of them. That second rule matters for a replayed dead letter, which returns to its original place.
+ * another event of them. That second rule matters for a replayed dead letter, which returns to its original position.
  * An event leaves a lane early if it is removed, or if a redaction takes the tag; see `removed-jobs.ts`.
  */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import { orderKeysOf } from '../../../../contract/consumer/order-keys.js'
-import { type Job, placeOf } from '../job.js'
+import { type Job, withoutPayload } from '../job.js'
 import type { Task, TaskTest } from '../progress/progress.js'
 
 /** An event that was read and is not settled. */
 interface Entry {
   readonly id: bigint
   readonly task: Task
-  places: Place[]
+  nodes: LaneNode[]
   /** True while a worker holds the event. */
   isHeld: boolean
   /** Defined while it waits here. */
@@ -22,20 +22,23 @@ interface Entry {
 
 interface Lane {
   readonly name: string
-  first: Place | undefined
-  last: Place | undefined
-  /** The place that came last. Replayed dead letters come in order, so the search for the next one's place begins here. */
-  newest: Place | undefined
+  first: LaneNode | undefined
+  last: LaneNode | undefined
+  /**
+   * The node that was inserted last. Replayed dead letters come in order, so the search for the next one's position
+   * begins here.
+   */
+  newest: LaneNode | undefined
   /** True while a worker holds one of its events. */
   isHeld: boolean
 }
 
-/** The place of an event in a lane. */
-interface Place {
+/** An event's node in the linked list of one lane. */
+interface LaneNode {
   readonly entry: Entry
   readonly lane: Lane
-  before: Place | undefined
-  next: Place | undefined
+  before: LaneNode | undefined
+  next: LaneNode | undefined
 }
 
 /** No tag contains a line break. */
@@ -70,18 +73,18 @@ export class Lanes {
     return this.#entries.has(sequence)
   }
 
-  /** Gives an event its places. */
+  /** Adds an event to each of its lanes. */
   enter(task: Task, event: LogEvent): void {
     const entry: Entry = {
       id: event.id,
-      task: placeOf(task),
-      places: [],
+      task: withoutPayload(task),
+      nodes: [],
       isHeld: false,
       job: undefined,
     }
     for (const name of lanesOf(event, this.#names))
-      entry.places.push(insert(this.#laneOf(name), entry))
-    if (entry.places.length > 0) this.#entries.set(task.sequence, entry)
+      entry.nodes.push(insert(this.#laneOf(name), entry))
+    if (entry.nodes.length > 0) this.#entries.set(task.sequence, entry)
   }
 
   /** Keeps the job back unless it may start, and returns whether it does. */
@@ -105,9 +108,9 @@ export class Lanes {
 
   /** Removes an event that was settled. */
   leave(task: Task): void {
-    const places = this.#placesOf(task)
+    const nodes = this.#nodesOf(task)
     this.#entries.delete(task.sequence)
-    this.#vacate(places)
+    this.#vacate(nodes)
   }
 
   /** Takes the events that `isGone` selects out of their lanes, unless a worker holds them. */
@@ -134,31 +137,31 @@ export class Lanes {
 
   #keepOnly(entry: Entry, isKept: (name: string) => boolean): void {
     if (entry.isHeld) return
-    const lost = entry.places.filter(({ lane }) => !isKept(lane.name))
-    entry.places = entry.places.filter((place) => !lost.includes(place))
-    if (entry.places.length === 0) this.#entries.delete(entry.task.sequence)
+    const lost = entry.nodes.filter(({ lane }) => !isKept(lane.name))
+    entry.nodes = entry.nodes.filter((node) => !lost.includes(node))
+    if (entry.nodes.length === 0) this.#entries.delete(entry.task.sequence)
     this.#free(entry)
     this.#vacate(lost)
   }
 
-  #setHeld({ sequence }: Task, isHeld: boolean): readonly Place[] {
+  #setHeld({ sequence }: Task, isHeld: boolean): readonly LaneNode[] {
     const entry = this.#entries.get(sequence)
     if (entry === undefined) return []
     entry.isHeld = isHeld
-    for (const { lane } of entry.places) lane.isHeld = isHeld
-    return entry.places
+    for (const { lane } of entry.nodes) lane.isHeld = isHeld
+    return entry.nodes
   }
 
-  #vacate(places: readonly Place[]): void {
-    for (const place of places) {
-      unlink(place)
-      if (place.lane.first === undefined) this.#lanes.delete(place.lane.name)
+  #vacate(nodes: readonly LaneNode[]): void {
+    for (const node of nodes) {
+      unlink(node)
+      if (node.lane.first === undefined) this.#lanes.delete(node.lane.name)
     }
-    this.#freeFirsts(places)
+    this.#freeFirsts(nodes)
   }
 
-  #placesOf({ sequence }: Task): readonly Place[] {
-    return this.#entries.get(sequence)?.places ?? []
+  #nodesOf({ sequence }: Task): readonly LaneNode[] {
+    return this.#entries.get(sequence)?.nodes ?? []
   }
 
   #laneOf(name: string): Lane {
@@ -169,8 +172,8 @@ export class Lanes {
     return lane
   }
 
-  #freeFirsts(places: readonly Place[]): void {
-    for (const { lane } of places) this.#free(lane.first?.entry)
+  #freeFirsts(nodes: readonly LaneNode[]): void {
+    for (const { lane } of nodes) this.#free(lane.first?.entry)
   }
 
   /** Lets the job go if it waits here without a reason. */
@@ -183,32 +186,32 @@ export class Lanes {
   }
 }
 
-function mayStart({ places }: Entry): boolean {
-  return places.every(({ before, lane }) => before === undefined && !lane.isHeld)
+function mayStart({ nodes }: Entry): boolean {
+  return nodes.every(({ before, lane }) => before === undefined && !lane.isHeld)
 }
 
 /** Puts the entry behind all that have no higher id. */
-function insert(lane: Lane, entry: Entry): Place {
-  const isEarlier = (one: Place | undefined): boolean =>
+function insert(lane: Lane, entry: Entry): LaneNode {
+  const isEarlier = (one: LaneNode | undefined): boolean =>
     one !== undefined && one.entry.id <= entry.id
   let before = [lane.last, lane.newest].find(isEarlier)
   let next = before === undefined ? lane.first : before.next
   for (; isEarlier(next); next = next!.next) before = next
-  const place: Place = { entry, lane, before, next }
-  if (before === undefined) lane.first = place
-  else before.next = place
-  if (next === undefined) lane.last = place
-  else next.before = place
-  return (lane.newest = place)
+  const node: LaneNode = { entry, lane, before, next }
+  if (before === undefined) lane.first = node
+  else before.next = node
+  if (next === undefined) lane.last = node
+  else next.before = node
+  return (lane.newest = node)
 }
 
-function unlink(place: Place): void {
-  const { lane, before, next } = place
+function unlink(node: LaneNode): void {
+  const { lane, before, next } = node
   if (before === undefined) lane.first = next
   else before.next = next
   if (next === undefined) lane.last = before
   else next.before = before
-  if (lane.newest === place) lane.newest = before
+  if (lane.newest === node) lane.newest = before
 }
 
 /** The lanes of an event, for 'topic' and names of tags. A tag may belong to two names, such as 'a' and 'a:b'. */

@@ -29,7 +29,10 @@ export class UnsettledEvents {
   readonly #retries = new RetryQueue()
   /** Events that no present instance wants. */
   #parked: Job[] = []
-  /** Jobs that wait for the end of a risky one; see `lone-jobs.ts`. */
+  /**
+   * Jobs that must not run beside a *risky* one, which may have caused a crash or is on its last attempt; see
+   * `lone-jobs.ts`.
+   */
   #apart: Job[] = []
   readonly #timer: WakeTimer
   #stopped = false
@@ -126,7 +129,7 @@ export class UnsettledEvents {
     this.#apart.push(returnedJob(job))
   }
 
-  /** Makes those jobs due. */
+  /** Makes the jobs of `keepApart` due. */
   returnApart(): void {
     for (const job of this.#apart.splice(0)) this.#retries.add(job)
   }

@@ -1,6 +1,6 @@
 /**
- * Places that workers in other processes got from an earlier log, or through a server that has stopped. Their handlers
- * may still run, so the places stay in use until each worker reports otherwise, or stays silent.
+ * Slots that workers in other processes got from an earlier log, or through a server that has stopped. Their handlers
+ * may still run, so the slots stay in use until each worker reports otherwise, or stays silent.
  */
 import type { Clock } from '../../../../contract/clock.js'
 import { setSilenceTimer } from '../../../../contract/consumer/silence-timer.js'
@@ -12,7 +12,7 @@ export interface BusyReport {
   readonly timeoutMs: number
 }
 
-export class KeptPlaces {
+export class KeptSlots {
   readonly #clock: Clock
   readonly #onFree: () => void
   readonly #kept = new Map<string, { count: number; stopTimer(): void }>()
@@ -36,7 +36,7 @@ export class KeptPlaces {
     if (count > 0) this.#set(id, (this.#kept.get(id)?.count ?? 0) + count, workerReturnMs)
   }
 
-  /** A report adds no places, so a late or false one blocks none that is free. */
+  /** A report adds no slots, so a late or false one blocks none that is free. */
   renew(id: string, { busyCount, timeoutMs }: BusyReport): void {
     const before = this.#kept.get(id)?.count
     if (before === undefined) return
