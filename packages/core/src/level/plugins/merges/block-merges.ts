@@ -2,6 +2,9 @@
  * Merges small blocks in the background. A program that appends one event at a time makes a block and a
  * commit for each, which take several times the space of larger ones, and many times the work to read,
  * verify and trim.
+ *
+ * A *block* is a stored value with consecutive events of one topic, and a *commit* is the entry that lists the blocks
+ * of one write. Each step replaces consecutive commits by one, and joins the small blocks of each topic in them.
  */
 import type { Committer } from '../../append/committer.js'
 import { decodeCommit } from '../../format/commit-record.js'
@@ -38,7 +41,7 @@ export class BlockMerges {
   readonly #pauses: StepPauses
   #throughId: bigint
   /** New blocks that are needed before it is worth looking again. */
-  #lacking = mergedBlocks
+  #blocksUntilDue = mergedBlocks
   #hasPlannedLeftovers = false
   #isOn = false
 
@@ -69,10 +72,10 @@ export class BlockMerges {
 
   /** Takes note of new blocks. */
   noteBlocks(count: number): void {
-    this.#lacking -= count
+    this.#blocksUntilDue -= count
     if (!this.#isOn) return
     if (!this.#hasPlannedLeftovers) this.#scheduleLeftovers()
-    if (this.#lacking <= 0 && !this.#job.isRunning) this.#job.begin()
+    if (this.#blocksUntilDue <= 0 && !this.#job.isRunning) this.#job.begin()
   }
 
   close(): Promise<void> {
@@ -86,11 +89,11 @@ export class BlockMerges {
       while (!this.#job.isClosed && format.refusal('merges') === undefined) {
         await this.#pauses.run(() => rewrites.run(() => this.#step()))
         this.#context.onStep(this.#throughId)
-        if (this.#lacking > 0) return
+        if (this.#blocksUntilDue > 0) return
       }
     } finally {
       // After a failure or a refusal, not each append may cause another attempt.
-      if (this.#lacking <= 0) this.#lacking = mergedBlocks
+      if (this.#blocksUntilDue <= 0) this.#blocksUntilDue = mergedBlocks
     }
   }
 
@@ -119,12 +122,12 @@ export class BlockMerges {
     const topics = new Set<string>()
     let wanted = mergedBlocks
     let count = 0
-    this.#lacking = 0
+    this.#blocksUntilDue = 0
     for await (const entries of store.scan(range, { bytesAtATime }).batches()) {
       for (const [key, value] of entries) {
         const commit = readCommit(trailingId(key), value)
         if (commit === undefined) {
-          // No merged commit may reach over a damaged one, whose blocks it would overlap.
+          // No merged commit may span a damaged one, whose blocks it would overlap.
           if (commits.length === 0) this.#throughId = trailingId(key)
           return commits
         }
@@ -137,7 +140,7 @@ export class BlockMerges {
         if (count >= wanted + unmergedBlocks) return commits
       }
     }
-    this.#lacking += wanted + unmergedBlocks - count
+    this.#blocksUntilDue += wanted + unmergedBlocks - count
     return []
   }
 

@@ -3,6 +3,10 @@
  * sections of a level into one of the next level. So a reader needs few reads for a label, however
  * long the log is, and an append writes one small entry. Runs in the background, on the only writer
  * of the log.
+ *
+ * A *label* is a type or a tag, and the index maps its hash to the blocks that have it. A *section* is the index for a
+ * range of ids, like a table of an LSM tree. It is stored in 2 ^ `partBits` *parts*, and the first bits of a hash
+ * select its part. The index follows from the blocks, so a damaged section is rebuilt from them.
  */
 import type { Committer } from '../../append/committer.js'
 import { queueBytesPerPayload } from '../../../contract/limits.js'
@@ -92,8 +96,8 @@ export class LabelMerges {
   /** The oldest sections of a level that has too many. */
   #nextSources(): Section[] | undefined {
     for (let level = 1; level < sectionLevelMax; level++) {
-      const own = this.#context.index.sections.filter((section) => section.level === level)
-      if (own.length >= sectionsPerLevel) return own.slice(0, sectionsPerLevel)
+      const ofLevel = this.#context.index.sections.filter((section) => section.level === level)
+      if (ofLevel.length >= sectionsPerLevel) return ofLevel.slice(0, sectionsPerLevel)
     }
     return undefined
   }

@@ -18,10 +18,10 @@ export interface StoredCommit {
 /** The ids of a merged block are numbers from its first one on, which have 53 bits: 104 days. */
 const spanMax = BigInt(Number.MAX_SAFE_INTEGER)
 
-/** Consecutive small blocks of a topic. */
-interface Run {
+/** Consecutive small blocks of a topic, which become one block. */
+interface Group {
   readonly blocks: Block[]
-  /** All ids of the run are lower. */
+  /** All ids of the group are lower. */
   readonly endId: bigint
   bytes: number
   hasAttributes: boolean
@@ -32,9 +32,9 @@ export class MergePlan {
   readonly #small: ReadonlyMap<BlockName, Block>
   readonly #intervalNs: bigint
   readonly #commits: bigint[] = []
-  readonly #runs: Run[] = []
-  /** The runs that the next block of their topic may join. */
-  readonly #open = new Map<string, Run>()
+  readonly #groups: Group[] = []
+  /** The groups that the next block of their topic may join. */
+  readonly #open = new Map<string, Group>()
   /** Blocks that stay as they are. */
   readonly #others: BlockName[] = []
   #bytes = 0
@@ -46,7 +46,7 @@ export class MergePlan {
 
   get isFull(): boolean {
     return (
-      this.#runs.length + this.#others.length >= mergedNamesMax || this.#bytes >= mergedBytesMax
+      this.#groups.length + this.#others.length >= mergedNamesMax || this.#bytes >= mergedBytesMax
     )
   }
 
@@ -64,12 +64,12 @@ export class MergePlan {
 
   /** Empty if a merge is not worth its writes. */
   operations({ events: keys, commits }: Keyspaces): StoreOperation[] {
-    if (this.#runs.every(({ blocks }) => blocks.length < mergedBlocksMin)) return []
+    if (this.#groups.every(({ blocks }) => blocks.length < mergedBlocksMin)) return []
     const operations: StoreOperation[] = []
     const names = [...this.#others]
-    const all = [...names, ...this.#runs.map(({ blocks }) => blocks[0]!)]
+    const all = [...names, ...this.#groups.map(({ blocks }) => blocks[0]!)]
     const overlap = all.some(({ topic }) => topic !== all[0]!.topic)
-    for (const { blocks, hasAttributes } of this.#runs) {
+    for (const { blocks, hasAttributes } of this.#groups) {
       const { topic, lastId } = blocks.at(-1)!
       if (blocks.length === 1) {
         names.push({ topic, lastId })
@@ -96,27 +96,28 @@ export class MergePlan {
   #addBlock(block: Block): void {
     const { topic, firstId, hasAttributes } = block
     const bytes = block.bytes.length - blockHeaderBytes + block.count
-    let run = this.#open.get(topic)
-    if (run === undefined || !fits(run, block, bytes)) {
+    let group = this.#open.get(topic)
+    if (group === undefined || !fits(group, block, bytes)) {
       const intervalEnd = intervalStart(firstId, this.#intervalNs) + this.#intervalNs
       const endId = intervalEnd - firstId < spanMax ? intervalEnd : firstId + spanMax
-      run = { blocks: [], endId, bytes: 0, hasAttributes }
-      this.#runs.push(run)
-      this.#open.set(topic, run)
+      group = { blocks: [], endId, bytes: 0, hasAttributes }
+      this.#groups.push(group)
+      this.#open.set(topic, group)
     }
-    run.blocks.push(block)
-    run.hasAttributes ||= hasAttributes
-    run.bytes += bytes
+    group.blocks.push(block)
+    group.hasAttributes ||= hasAttributes
+    group.bytes += bytes
     this.#bytes += bytes
   }
 }
 
-function fits(run: Run, block: Block, bytes: number): boolean {
-  const bytesMax = run.hasAttributes || block.hasAttributes ? labelledBlockBytesMax : blockBytesMax
+function fits(group: Group, block: Block, bytes: number): boolean {
+  const bytesMax =
+    group.hasAttributes || block.hasAttributes ? labelledBlockBytesMax : blockBytesMax
   return (
-    run.bytes + bytes <= bytesMax &&
-    block.lastId < run.endId &&
+    group.bytes + bytes <= bytesMax &&
+    block.lastId < group.endId &&
     // A merge must not hide that a block is missing.
-    block.firstSequence === run.blocks.at(-1)!.lastSequence + 1
+    block.firstSequence === group.blocks.at(-1)!.lastSequence + 1
   )
 }

@@ -1,4 +1,7 @@
-/** Finds the blocks for the next pack, and reads few of those that are not worth one. */
+/**
+ * Finds the blocks for the next pack, and reads few of those that are not worth one. A *pack* is a compressed second
+ * copy of the small blocks of consecutive commits, so that a reader of the whole log needs one read for all of them.
+ */
 import type { Block } from '../../../contract/format/block.js'
 import { type BlockName, decodeCommit } from '../../format/commit-record.js'
 import type { IdSpan } from '../../format/pack.js'
@@ -28,10 +31,10 @@ export async function firstStretch(store: Store, { firstId, lastId }: IdSpan): P
   let endKey: Uint8Array | undefined
   for await (const entries of store.scan(range, { bytesAtATime }).batches()) {
     for (const [key, value] of entries) {
-      const own = decoded(() => decodeCommit(value))
-      if (own instanceof Error || names.length >= packedBlocks)
+      const ofCommit = decoded(() => decodeCommit(value))
+      if (ofCommit instanceof Error || names.length >= packedBlocks)
         return { firstId, lastId: trailingId(endKey ?? key), names }
-      for (const name of own) names.push(name)
+      for (const name of ofCommit) names.push(name)
       endKey = key
     }
   }

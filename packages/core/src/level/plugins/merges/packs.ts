@@ -1,5 +1,8 @@
 /**
- * Makes packs in the background, of the small blocks that merges have left. A pack never changes: the batch
+ * A *pack* is a compressed second copy of the blocks of a *stretch* of consecutive commits. Small blocks of many topics
+ * lie all over the store, and a reader of the whole log gets a thousand of them by one read of their pack.
+ *
+ * This class makes packs in the background, of the small blocks that merges have left. A pack never changes: the batch
  * that removes or replaces one of its blocks deletes it, and the store erases it like any other large value.
  */
 import type { Committer } from '../../append/committer.js'
@@ -29,7 +32,7 @@ interface PacksContext extends JobContext {
 }
 
 /** The log stores how far it has come after so many stretches without a pack. */
-const unnotedMax = 16
+const unstoredStretchesMax = 16
 
 /** After blocks that do not compress, so many stretches are not even read. */
 const stretchesSkipped = 15
@@ -40,7 +43,7 @@ export class Packs {
   readonly #repacking: BackgroundJob
   #throughId: bigint | undefined
   #mergedId = 0n
-  #unnoted = 0
+  #unstoredStretches = 0
   #skips = 0
   #isRepackDue = true
   #hasNewBlocks = false
@@ -108,9 +111,9 @@ export class Packs {
       lastId: this.#mergedId,
     })
     const pack = this.#skips-- > 0 ? undefined : await this.#pack(stretch)
-    if (pack !== undefined || ++this.#unnoted >= unnotedMax) {
+    if (pack !== undefined || ++this.#unstoredStretches >= unstoredStretchesMax) {
       await this.#write(pack, packedThroughOperation(store, stretch.lastId))
-      this.#unnoted = 0
+      this.#unstoredStretches = 0
     }
     this.#throughId = stretch.lastId
   }

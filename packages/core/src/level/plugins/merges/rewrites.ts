@@ -1,4 +1,8 @@
-/** What trims, merges and redactions share: they change blocks and commits that are stored. */
+/**
+ * The lock that trims, merges and redactions share, because they change stored blocks and commits. Each holds it for
+ * one *step*: to read, plan and write one batch. A *turn* is one holding of the lock, which several short searches of
+ * retention can share.
+ */
 import type { StoreOperation } from '../../store/store.js'
 import { replacing } from '../../store/database.js'
 import { Serial } from '../../../contract/support/serial.js'

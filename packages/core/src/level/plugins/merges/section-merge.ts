@@ -1,4 +1,8 @@
-/** Merges the entries of some sections, and leaves out those of removed events. */
+/**
+ * Merges some sections into one, and leaves out the entries of removed events. A *section* is a sorted file of the
+ * index of the events whose times are out of order, and is stored in *pages*. The merge has a cursor in each source,
+ * and always copies the lowest entry.
+ */
 import type { KeptIds } from '../../read/kept-ids.js'
 import type { Store } from '../../store/store.js'
 import { readDirectory, readPages } from '../../times/section-reads.js'
@@ -36,7 +40,7 @@ export class SectionMerge {
       for (const cursor of this.#cursors) {
         if (cursor.page !== undefined) continue
         this.reading = cursor.section
-        await cursor.turn()
+        await cursor.loadNextPage()
       }
       const cursors = (this.#cursors = this.#cursors.filter(({ page }) => page !== undefined))
       if (cursors.length === 0) return false
@@ -54,10 +58,10 @@ export class SectionMerge {
   }
 }
 
-/** A place in a section. */
+/** A read position in a section. */
 class Cursor {
   readonly section: Section
-  /** Undefined if `turn` must come first, and at the end. */
+  /** Undefined if `loadNextPage` must come first, and at the end. */
   page: Page | undefined
   at = 0
   readonly #store: Store
@@ -78,7 +82,7 @@ class Cursor {
     return true
   }
 
-  async turn(): Promise<void> {
+  async loadNextPage(): Promise<void> {
     if (this.#ahead.length === 0) {
       const directory = (this.#directory ??= (await readDirectory(this.#store, this.section))!)
       const length = Math.min(directory.pages + 1 - this.#nextNumber, pagesAtATime)

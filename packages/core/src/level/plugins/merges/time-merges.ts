@@ -1,7 +1,8 @@
 /**
- * Keeps the lists of the events that are out of order quick to search. It sorts the notes into a section, merges
- * sections of similar sizes, and writes a section again once many of its events are gone. Runs in the background, on the
- * only writer of the log.
+ * Keeps the index of the events whose times are out of order quick to search. It works like an LSM tree: each commit
+ * writes an unsorted *note* of such events, and a *section* has the entries of many notes in sorted *pages*. This class
+ * sorts the notes into a section, merges sections of similar sizes, and writes a section again once many of its events
+ * are gone. Runs in the background, on the only writer of the log.
  *
  * A merge writes its pages in many batches, and the last one replaces the sources. Pages without a section are
  * leftovers, of the sources or of an interrupted merge.
@@ -52,7 +53,7 @@ interface TimeMergesContext extends JobContext {
 export class TimeMerges {
   readonly #context: TimeMergesContext
   readonly #job: BackgroundJob
-  /** They stay as they are until a repair. */
+  /** Damaged sections. They stay as they are until a repair. */
   readonly #damaged: SectionName[] = []
   /** The events of the notes that this process has removed. */
   #removedOfNotes = 0

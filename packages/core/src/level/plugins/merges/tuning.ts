@@ -33,7 +33,10 @@ export const mergedNamesMax = 256
 /** Bytes of the merged blocks of a commit: a reader of several topics has all of them in memory. */
 export const mergedBytesMax = 4 * 1024 * 1024
 
-/** Blocks of a pack. A trim or a redaction of one of them makes the log pack the others again. */
+/**
+ * Blocks of a pack, which is a compressed second copy of small blocks. A trim or a redaction of one of them makes the
+ * log pack the others again.
+ */
 export const packedBlocks = 1024
 
 /** Blocks that are larger on average get no pack: they lie in the segments, in the order of the log. */
@@ -45,7 +48,10 @@ export const packedPercentMax = 50
 /** Delay before the log replaces a deleted pack, so that this covers further trims in that time. */
 export const repackDelayMs = 60_000
 
-/** So many neighbouring sections are merged at a time, unless the result would have more entries than the limit. */
+/**
+ * So many neighbouring sections of the index of events that are out of order are merged at a time, unless the result
+ * would have more entries than the limit.
+ */
 export const mergedTimeSections = 4
 export const sectionEntriesMax = 8 * 1024 * 1024
 

@@ -1,3 +1,4 @@
+/** What trims, deletions and redactions need of the log and of the other plugins. */
 import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { EventReader, ReadOptions, TopicSelector } from '../../../contract/api/read-api.js'
 import type { CheckedConflict } from '../../../contract/append/append-part.js'

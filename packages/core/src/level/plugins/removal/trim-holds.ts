@@ -121,7 +121,10 @@ interface CursorEntry {
   readonly value: Uint8Array
 }
 
-/** The entries of the cursors that read a topic, alone or with others, and have not ceded it. */
+/**
+ * The entries of the cursors that read a topic, alone or with others, and have not *ceded* it. A cursor cedes a topic
+ * when another one with the same consumer name inherits its progress there.
+ */
 export async function* cursorsOf(
   { store, scans }: HoldContext,
   topic: string,
@@ -136,24 +139,24 @@ export async function* cursorsOf(
   // All cursors over several topics have keys with the same prefix. Only these can have ceded a topic.
   const several: CursorEntry[] = []
   for await (const entry of entriesOf(allTopics)) several.push(entry)
-  const namesakes = Map.groupBy(several, ({ consumer }) => consumer)
+  const byConsumer = Map.groupBy(several, ({ consumer }) => consumer)
   for await (const entry of entriesOf(topic)) {
-    namesakes.get(entry.consumer)?.push(entry)
+    byConsumer.get(entry.consumer)?.push(entry)
     yield entry
   }
   for (const entry of several) {
-    const heirs = namesakes.get(entry.consumer)!.filter((other) => other !== entry)
-    if (!heirs.some((heir) => hasEntryCeded(entry, heir))) yield entry
+    const others = byConsumer.get(entry.consumer)!.filter((other) => other !== entry)
+    if (!others.some((successor) => hasEntryCeded(entry, successor))) yield entry
   }
 }
 
 /** False if either is damaged. */
-function hasEntryCeded(source: CursorEntry, heir: CursorEntry): boolean {
+function hasEntryCeded(source: CursorEntry, successor: CursorEntry): boolean {
   const cursorOf = ({ topics, value }: CursorEntry): SameNameCursor => ({
     topics: checkCursorTopics(topics),
     record: decodeCursor(topics, value),
   })
-  return decoded(() => hasCeded(cursorOf(source), cursorOf(heir))) === true
+  return decoded(() => hasCeded(cursorOf(source), cursorOf(successor))) === true
 }
 
 /** Whether a topic still has an event up to an id. The ids of a topic have gaps, so a hold before that id may keep none. */
@@ -232,7 +235,7 @@ async function firstWanted(
 }
 
 /** Damage must not prevent the trim that removes it. */
-async function unlessDamaged<Place>(exact: Promise<Place>, safe: Place): Promise<Place> {
+async function unlessDamaged<Value>(exact: Promise<Value>, safe: Value): Promise<Value> {
   try {
     return await exact
   } catch (error) {

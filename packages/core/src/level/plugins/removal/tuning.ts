@@ -56,12 +56,15 @@ export const deletedCommitsMin = 10_000
 /** Delay before a compaction, so that it covers further events removed in that time. */
 export const compactionDelayMs = 1000
 
-/** While open scans keep space, the log renews them this often. Each renewal costs an iterator and one read. */
+/**
+ * While open scans keep space, the log replaces their iterators this often. Each renewal costs an iterator and one
+ * read.
+ */
 export const renewalMs = 5000
 
 /**
- * The log skips that search if it has more topics than this, because the search keeps their names
- * in memory.
+ * After it opens, the log searches for space that earlier removals have left. It skips that search if it has more
+ * topics than this, because the search keeps their names in memory.
  */
 export const leftoversTopicsMax = 100_000
 

@@ -17,7 +17,7 @@ interface Instances {
 
 export class ProjectionInstances {
   readonly #projections = new Map<string, Instances>()
-  /** The keys of those that the log does not list, in the order of their last news. */
+  /** The keys of the projections without a stored report, the oldest first. */
   readonly #unlisted = new Set<string>()
   readonly #elapsedMs: () => number
   /** Instances need time to find a log that has just opened. */
@@ -30,30 +30,30 @@ export class ProjectionInstances {
 
   /** `before` is undefined for the first report of a projection. */
   note(key: string, { instance }: CheckedReport, before: StoredReport | undefined): void {
-    const known = this.#projections.getOrInsertComputed(key, () => ({
+    const instances = this.#projections.getOrInsertComputed(key, () => ({
       running: new Map(),
       unsureUntilMs: before === undefined ? -Infinity : this.#foundAtMs,
     }))
     this.#unlisted.delete(key)
     // A program without heartbeats may run for any time in silence.
-    if (instance === undefined || before?.hasInstance === false) known.unsureUntilMs = Infinity
+    if (instance === undefined || before?.hasInstance === false) instances.unsureUntilMs = Infinity
     if (instance === undefined) return
-    const { running } = known
+    const { running } = instances
     running.delete(instance.id)
     if (!instance.isRunning) return
     running.set(instance.id, this.#elapsedMs() + projectionSilenceMs)
     for (const [id, untilMs] of running) {
       if (running.size <= projectionInstancesMax) break
       running.delete(id)
-      known.unsureUntilMs = Math.max(known.unsureUntilMs, untilMs)
+      instances.unsureUntilMs = Math.max(instances.unsureUntilMs, untilMs)
     }
   }
 
   /** Keeps the running instances, because another one may list their projection before their next heartbeat. */
   noteUnlisted(key: string): void {
-    const known = this.#projections.get(key)
-    if (known === undefined) return
-    known.unsureUntilMs = -Infinity
+    const instances = this.#projections.get(key)
+    if (instances === undefined) return
+    instances.unsureUntilMs = -Infinity
     this.#unlisted.add(key)
     for (const oldest of this.#unlisted) {
       if (this.#unlisted.size <= projectionsMax) break
@@ -65,11 +65,11 @@ export class ProjectionInstances {
   /** Undefined if the log cannot tell. */
   isRunning(key: string, report: StoredReport): boolean | undefined {
     const nowMs = this.#elapsedMs()
-    const known = this.#projections.get(key)
-    for (const untilMs of known?.running.values() ?? []) {
+    const instances = this.#projections.get(key)
+    for (const untilMs of instances?.running.values() ?? []) {
       if (nowMs < untilMs) return true
     }
-    const isSure = report.hasInstance && nowMs >= (known?.unsureUntilMs ?? this.#foundAtMs)
+    const isSure = report.hasInstance && nowMs >= (instances?.unsureUntilMs ?? this.#foundAtMs)
     return isSure ? false : undefined
   }
 }

@@ -13,7 +13,7 @@ import type { CursorContext } from '../../cursor/cursor-context.js'
 import { HashedQuery, hashedLabels } from '../../../contract/cursor/hashed-query.js'
 import type { ReportEntry } from './projection-reports.js'
 import { ReadBudget, endsCount } from '../../cursor/read-budget.js'
-import { nameOf } from './report-places.js'
+import { nameOf } from './report-slots.js'
 import { byNameAndTopics } from '../../../contract/reports/report-rules.js'
 import { isCut } from '../../../contract/reports/reported-query.js'
 
@@ -26,7 +26,7 @@ export async function describeProjections(
 ): Promise<ProjectionDescription[]> {
   const described = new Map<ReportEntry, ProjectionDescription>()
   let stepsLeft = listedLagStepsMax
-  for (const entry of inTurns(entries)) {
+  for (const entry of interleaved(entries)) {
     const { report, updatedAt } = entry
     // Reads from memory would keep timers and sockets waiting.
     await context.store.root.dueTurn?.()
@@ -49,16 +49,16 @@ export async function describeProjections(
 }
 
 /** The topics take turns, so that one with many projections and large events does not leave the others without a lag. */
-function inTurns(entries: readonly ReportEntry[]): ReportEntry[] {
+function interleaved(entries: readonly ReportEntry[]): ReportEntry[] {
   const counts = new Map<string, number>()
-  const turns: ReportEntry[][] = []
+  const rounds: ReportEntry[][] = []
   for (const entry of entries) {
     const topic = nameOf(entry.report.topics)
-    const turn = counts.get(topic) ?? 0
-    counts.set(topic, turn + 1)
-    if (turns[turn]?.push(entry) === undefined) turns.push([entry])
+    const round = counts.get(topic) ?? 0
+    counts.set(topic, round + 1)
+    if (rounds[round]?.push(entry) === undefined) rounds.push([entry])
   }
-  return turns.flat()
+  return rounds.flat()
 }
 
 function errorOf({ at, attempts, message, event }: StoredError): ProjectionError {

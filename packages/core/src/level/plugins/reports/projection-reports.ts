@@ -1,6 +1,9 @@
 /**
  * Stores what projections report. An error message may quote events, so redactions and deletions erase
  * it. Once a record has had a message, each later one has a message too, until an erasure removes all.
+ *
+ * The log stores at most `projectionsMax` reports, each in one *slot*. When all are taken, the first report of a new
+ * projection displaces another; `report-slots.ts` chooses whose.
  */
 import type { LogEvent } from '../../../contract/api/log-event.js'
 import type {
@@ -41,7 +44,7 @@ import type { StoreFormat } from '../../store/store-format.js'
 import { decoded } from '../../store/stored-entry.js'
 import { HashedQuery } from '../../../contract/cursor/hashed-query.js'
 import { ProjectionInstances } from './projection-instances.js'
-import { crowdedPlaces } from './report-places.js'
+import { crowdedSlots } from './report-slots.js'
 import {
   goneMessage,
   listedTopics,
@@ -57,9 +60,9 @@ interface ReportsContext {
   committer: Committer
   clock: Clock
   readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
-  /** See `LogAccess.onlyReads`. */
+  /** True if this log must not write. */
   onlyReads(): boolean
-  /** See `erasureOperations`. */
+  /** Returns the operations that store a pending erasure, which removes old bytes from the files. */
   oblige(spans: readonly EventSpan[]): StoreOperation[]
 }
 
@@ -72,36 +75,36 @@ export interface ReportEntry {
 interface Found {
   readonly key: Uint8Array
   /** Also true for a damaged report. */
-  readonly hasPlace: boolean
+  readonly hasSlot: boolean
   readonly before: ReportEntry | undefined
 }
 
-/** A place in the list, by its key as text. */
-interface Place {
+/** A slot in the list, by its key as text. */
+interface Slot {
   readonly name: string
   readonly topics: ReadTopics
 }
 
-interface StoredPlace extends Place {
+interface StoredSlot extends Slot {
   readonly entry: ReportEntry
 }
 
-interface Arrival extends Place {
-  readonly displaced: readonly StoredPlace[]
+interface Arrival extends Slot {
+  readonly displaced: readonly StoredSlot[]
 }
 
-type Places = Map<string, StoredPlace | Arrival>
+type Slots = Map<string, StoredSlot | Arrival>
 
 export class ProjectionReports {
   readonly #context: ReportsContext
   /** The first reports of projections that are being written. They count for the limit. */
   readonly #arriving = new Map<CheckedReport | null, Arrival>()
   readonly #instances: ProjectionInstances
-  readonly #turns = new ReportTurns()
+  readonly #locks = new ReportTurns()
   /** The reports that the log has accepted, but not yet stored. */
   readonly #accepted = new Set<Promise<void>>()
   /** The stored list. It stays in memory only while reports wait, so that a burst reads it once. */
-  #places: Promise<Places> | undefined
+  #slots: Promise<Slots> | undefined
 
   constructor(context: ReportsContext) {
     this.#context = context
@@ -143,17 +146,17 @@ export class ProjectionReports {
         : this.#commit(listed, name, checked, options)
     // The reports of a projection keep their order. An error has its own commit, which reads its event, so
     // appends must not find many of them in the queue.
-    const stored = this.#turns.run(JSON.stringify([listed, name]), options?.signal, () =>
-      checked?.error ? this.#turns.run('errors', options?.signal, commit) : commit(),
+    const stored = this.#locks.run(JSON.stringify([listed, name]), options?.signal, () =>
+      checked?.error ? this.#locks.run('errors', options?.signal, commit) : commit(),
     )
     this.#accepted.add(stored)
     await stored.finally(() => {
       this.#accepted.delete(stored)
-      if (this.#accepted.size === 0) this.#places = undefined
+      if (this.#accepted.size === 0) this.#slots = undefined
     })
   }
 
-  /** Waits for the reports so far. Other writes overtake those that wait for their turn. */
+  /** Waits for the reports so far. Other writes overtake those that wait for a lock. */
   async settled(): Promise<void> {
     await Promise.allSettled(this.#accepted)
   }
@@ -170,7 +173,7 @@ export class ProjectionReports {
     const value = await store.get(key)
     const before = value && entryOf(key, value)
     if (before !== undefined) checkSame(before.report, topics, name)
-    return { key, hasPlace: value !== undefined, before }
+    return { key, hasSlot: value !== undefined, before }
   }
 
   #textOf(key: Uint8Array): string {
@@ -198,7 +201,7 @@ export class ProjectionReports {
         operations = await this.#plan(found, topics, name, checked, query)
       },
       operations: () => {
-        this.#updatePlaces(operations)
+        this.#updateSlots(operations)
         if (checked !== null)
           this.#instances.note(this.#textOf(found.key), checked, found.before?.report)
         return checked === null ? operations : [...format.add('attributes'), ...operations]
@@ -220,7 +223,7 @@ export class ProjectionReports {
       (await this.all()).filter(({ report }) => report.error?.message !== undefined)
     await this.settled()
     const { store, scans } = this.#context
-    // Most logs have no reports, and deletions that wait together share this look.
+    // Most logs have no reports, and deletions that wait together share this read.
     if ((await scans.keys(reportsRange(store), 1)).length === 0) return
     const entries = await withMessages()
     if (entries.length === 0) return
@@ -236,7 +239,7 @@ export class ProjectionReports {
           )
         }
       }
-      this.#updatePlaces(operations)
+      this.#updateSlots(operations)
       return operations
     })
   }
@@ -253,7 +256,7 @@ export class ProjectionReports {
   }
 
   async #plan(
-    { key, hasPlace, before }: Found,
+    { key, hasSlot, before }: Found,
     topics: ReadTopics,
     name: string,
     checked: CheckedReport | null,
@@ -261,7 +264,7 @@ export class ProjectionReports {
   ): Promise<StoreOperation[]> {
     const { clock } = this.#context
     if (checked === null) return this.#removal(key, before)
-    const removals = hasPlace ? [] : await this.#admit(checked, key, topics)
+    const removals = hasSlot ? [] : await this.#admit(checked, key, topics)
     const { version, lastId = before?.report.lastId ?? 0n, state } = checked
     const now = clock.now()
     const isLower = before !== undefined && version < before.report.version
@@ -274,59 +277,59 @@ export class ProjectionReports {
     ]
   }
 
-  /** Finds a place for the first report of a projection. Returns the operations that free it. */
+  /** Finds a slot for the first report of a projection. Returns the operations that free it. */
   async #admit(
     report: CheckedReport,
     key: Uint8Array,
     topics: ReadTopics,
   ): Promise<StoreOperation[]> {
-    this.#places ??= this.#storedPlaces().catch((error: unknown) => {
-      this.#places = undefined
+    this.#slots ??= this.#storedSlots().catch((error: unknown) => {
+      this.#slots = undefined
       throw error
     })
-    const places = new Map(await this.#places)
+    const slots = new Map(await this.#slots)
     for (const arrival of this.#arriving.values()) {
-      for (const { name } of arrival.displaced) places.delete(name)
-      places.set(arrival.name, arrival)
+      for (const { name } of arrival.displaced) slots.delete(name)
+      slots.set(arrival.name, arrival)
     }
     const name = this.#textOf(key)
-    places.delete(name)
-    const displaced: StoredPlace[] = []
-    while (places.size >= projectionsMax) {
-      const crowded = crowdedPlaces([...places.values()], topics)
-      const [place] = crowded.filter((one) => 'entry' in one).sort(byDispensability)
-      if (place === undefined) throw tooManyProjections()
-      places.delete(place.name)
-      displaced.push(place)
+    slots.delete(name)
+    const displaced: StoredSlot[] = []
+    while (slots.size >= projectionsMax) {
+      const crowded = crowdedSlots([...slots.values()], topics)
+      const [slot] = crowded.filter((one) => 'entry' in one).sort(byDispensability)
+      if (slot === undefined) throw tooManyProjections()
+      slots.delete(slot.name)
+      displaced.push(slot)
     }
     this.#arriving.set(report, { name, topics, displaced })
     return displaced.flatMap(({ entry }) => this.#removal(entry.key, entry))
   }
 
-  async #storedPlaces(): Promise<Places> {
-    const places: Places = new Map()
+  async #storedSlots(): Promise<Slots> {
+    const slots: Slots = new Map()
     for (const entry of await this.all()) {
       const name = this.#textOf(entry.key)
-      places.set(name, { name, topics: entry.report.topics, entry })
+      slots.set(name, { name, topics: entry.report.topics, entry })
     }
-    return places
+    return slots
   }
 
   /** Takes the operations of a commit. If that fails, the log plans no further report. */
-  #updatePlaces(operations: readonly StoreOperation[]): void {
+  #updateSlots(operations: readonly StoreOperation[]): void {
     const { store } = this.#context
-    const update = (places: Places): void => {
+    const update = (slots: Slots): void => {
       for (const operation of operations) {
         const key = operation.key as Uint8Array
         if (!isReportKey(store, key)) continue
         const name = store.keyspaces.cursors.text(key)
         const entry =
           operation.type === 'put' ? entryOf(key, operation.value as Uint8Array) : undefined
-        if (entry === undefined) places.delete(name)
-        else places.set(name, { name, topics: entry.report.topics, entry })
+        if (entry === undefined) slots.delete(name)
+        else slots.set(name, { name, topics: entry.report.topics, entry })
       }
     }
-    void this.#places?.then(update, () => undefined)
+    void this.#slots?.then(update, () => undefined)
   }
 
   #removal(key: Uint8Array, entry: ReportEntry | undefined): StoreOperation[] {
@@ -368,7 +371,7 @@ function entryOf(key: Uint8Array, value: Uint8Array): ReportEntry | undefined {
 }
 
 /** Projections that work go before those with a failure, and silent ones first. */
-function byDispensability({ entry: one }: StoredPlace, { entry: other }: StoredPlace): number {
+function byDispensability({ entry: one }: StoredSlot, { entry: other }: StoredSlot): number {
   const failures = Number(one.report.state !== 'ok') - Number(other.report.state !== 'ok')
   return failures || Number(one.updatedAt - other.updatedAt)
 }

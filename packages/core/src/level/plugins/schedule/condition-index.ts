@@ -1,6 +1,7 @@
 /**
- * Tells in which topics scheduled events have a condition on a given topic, so that a trim need not read all scheduled
- * events. The first trim builds it. It may name too many topics, because it does not hear of removals.
+ * Tells in which topics scheduled events have a condition (`unless`) that reads a given topic, so that a trim of that
+ * topic need not read all scheduled events. The first trim builds it. It may name too many topics, because it does not
+ * hear of removals.
  */
 import type { CheckedConflict } from '../../../contract/append/append-part.js'
 import { checkConflict } from '../../../contract/append/conflict-check.js'
@@ -45,7 +46,7 @@ export class ConditionIndex {
     this.#entries = this.#built = undefined
   }
 
-  async topicsAsking(topic: string): Promise<Set<string>> {
+  async topicsWithConditionOn(topic: string): Promise<Set<string>> {
     this.#built ??= this.#build().catch((error: unknown) => {
       this.clear()
       throw error
@@ -78,24 +79,26 @@ class Entries {
   readonly #byTopic = new Map<string, Set<string>>()
   readonly #byPrefix = new Map<string, Set<string>>()
 
-  add(asking: string, condition: CheckedConflict | undefined): void {
+  add(scheduledTopic: string, condition: CheckedConflict | undefined): void {
     if (condition === undefined) return
     const { selector } = condition
-    if (selector.type === 'prefix') return this.#put(this.#byPrefix, selector.prefix, asking)
+    if (selector.type === 'prefix')
+      return this.#put(this.#byPrefix, selector.prefix, scheduledTopic)
     for (const topic of selector.type === 'list' ? selector.topics : [selector.topic])
-      this.#put(this.#byTopic, topic, asking)
+      this.#put(this.#byTopic, topic, scheduledTopic)
   }
 
   of(topic: string): Set<string> {
     const found = new Set(this.#byTopic.get(topic))
     for (let length = 0; length <= topic.length && this.#byPrefix.size > 0; length++)
-      for (const asking of this.#byPrefix.get(topic.slice(0, length)) ?? []) found.add(asking)
+      for (const scheduledTopic of this.#byPrefix.get(topic.slice(0, length)) ?? [])
+        found.add(scheduledTopic)
     return found
   }
 
-  #put(map: Map<string, Set<string>>, name: string, asking: string): void {
+  #put(map: Map<string, Set<string>>, name: string, scheduledTopic: string): void {
     const topics = map.getOrInsertComputed(name, () => new Set())
-    if (!topics.has(asking)) this.size++
-    topics.add(asking)
+    if (!topics.has(scheduledTopic)) this.size++
+    topics.add(scheduledTopic)
   }
 }

@@ -1,7 +1,10 @@
 /**
  * Plans one commit that appends due events and deletes their entries. It runs while no other commit is in
- * flight, so a condition is decided at the place where its event gets an id. The same commit moves a recurring
+ * flight, so a condition is decided at the moment when its event gets an id. The same commit moves a recurring
  * event to its next time.
+ *
+ * A scheduled event has two entries: its record, by its *name* (topic and key), and an entry by its *position*, a text
+ * that sorts by the due time. A `Due` is that second entry.
  */
 import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { AppendPart, CheckedConflict } from '../../../contract/append/append-part.js'
@@ -70,7 +73,7 @@ export class DueStep {
   /** The time of the first such event. */
   stuckMs = Infinity
   readonly #context: DueContext
-  /** Undefined before the first condition. */
+  /** The events that this step appends, which its later conditions must see. Undefined before the first condition. */
   #fresh: FreshEvents | undefined
   /** What conditions and recurrences have cost so far. */
   readonly #spent = { conditions: 0, terms: 0, ms: 0 }
@@ -98,7 +101,7 @@ export class DueStep {
       }
       try {
         const record = recordAt(due, keys[index]!, records[index])
-        // With a time, a part keeps its place, and a slow clock gives it no early id.
+        // An append with a time keeps its order in the commit, and a slow clock gives it no early id.
         const at = BigInt(due.atMs) * 1_000_000n
         const moment = { time: at > now ? at : now, untilMs }
         if (record !== undefined) await this.#take(due, record, moment)
@@ -121,7 +124,10 @@ export class DueStep {
     if (record !== undefined) await this.#take(due, record, { time: clock.now(), untilMs })
   }
 
-  /** Brings back the first recurring events from a position on that a wrong clock has put far ahead. */
+  /**
+   * After the clock was set back, reschedules the recurring events that the wrong time has put far ahead. It takes one
+   * batch of them, from a position on.
+   */
   async planSetback(from: string, setback: Setback): Promise<void> {
     const { store } = this.#context
     const dues = await this.#find(from, Infinity)

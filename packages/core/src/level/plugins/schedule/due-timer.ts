@@ -1,6 +1,9 @@
 /**
  * Has the log append scheduled events when they are due. It keeps nothing in memory but the time and the position of
  * the first one, and a log that never had one starts no timer.
+ *
+ * A *position* is a text that sorts scheduled events by their due times. A *step* is one commit that appends due
+ * events. A *setback* means that the clock was corrected after it had been far ahead.
  */
 import type { RunOutcome } from '../../../contract/api/schedule-api.js'
 import type { Committer } from '../../append/committer.js'
@@ -39,7 +42,7 @@ export class DueTimer {
   /** No event is before this position. A scan from the start would pass all deleted entries. */
   #from = ''
   /** True if the first event is not known. */
-  #mustLook = false
+  #mustFindFirst = false
   /** True if the first event may be gone. Its timer would keep the process alive in vain. */
   #mayBeGone = false
   /** When to start again from the first position, on the monotonic clock. */
@@ -68,7 +71,7 @@ export class DueTimer {
     const pausedUntilMs = this.#elapsedMs() + restoredPauseMs
     this.#restored = this.#context.isRestored() ? { atMs, pausedUntilMs } : undefined
     this.#from = ''
-    this.#mustLook = true
+    this.#mustFindFirst = true
     this.#wake()
   }
 
@@ -137,14 +140,17 @@ export class DueTimer {
       if (this.#elapsedMs() >= this.#retryAtMs) {
         this.#retryAtMs = this.#stuckMs.found = Infinity
         this.#from = ''
-        this.#mustLook = true
+        this.#mustFindFirst = true
       }
       const setback = this.#setback()
       if (setback !== undefined) await this.#restartRecurrences(setback)
-      while (this.#context.isWritable() && (this.#mustLook || this.#dueUntilMs() >= this.#nextMs))
+      while (
+        this.#context.isWritable() &&
+        (this.#mustFindFirst || this.#dueUntilMs() >= this.#nextMs)
+      )
         await this.#step()
     } catch (error) {
-      this.#mustLook = true
+      this.#mustFindFirst = true
       this.#sleep(dueCheckMs)
       throw error
     }
@@ -156,7 +162,7 @@ export class DueTimer {
     this.#running = undefined
     if (delayMs === Infinity || !this.#context.isWritable()) return
     this.#cancel = this.#context.clock.setTimer(() => {
-      this.#mustLook ||= this.#mayBeGone
+      this.#mustFindFirst ||= this.#mayBeGone
       this.#wake()
     }, delayMs)
   }
@@ -201,8 +207,8 @@ export class DueTimer {
     const { store, isWritable, onError } = this.#context
     const { failure, stuckMs } = await this.#commit(async (step) => {
       if (!isWritable()) return
-      const untilMs = this.#mustLook ? -Infinity : this.#dueUntilMs()
-      this.#mustLook = this.#mayBeGone = false
+      const untilMs = this.#mustFindFirst ? -Infinity : this.#dueUntilMs()
+      this.#mustFindFirst = this.#mayBeGone = false
       await step.plan(this.#from, untilMs)
       this.#nextMs = step.next?.atMs ?? Infinity
       this.#from = step.next?.position ?? end

@@ -1,4 +1,8 @@
-/** Adds the entries of what an append schedules and unschedules to the batch of that append. */
+/**
+ * Stores what an append schedules and unschedules, in the batch of that append. Each scheduled event has a record by
+ * its *name* (topic and key), and an entry by its *position*, a text that sorts by the due time and then by `order`. To
+ * replace or remove an event, the writer first reads its record, which tells that position.
+ */
 import type { AbortSignalLike } from '../../../contract/api/abort-signal.js'
 import type { Receipt } from '../../../contract/api/append-api.js'
 import type { AppendPart, CheckedSchedule } from '../../../contract/append/append-part.js'
@@ -41,18 +45,18 @@ interface WriterContext {
 }
 
 /** When an event is due, and by which rule it comes again. */
-interface Place extends WaitingTime {
+interface Timing extends WaitingTime {
   readonly rule: string | undefined
   readonly unless: WaitingContent['unless']
 }
 
-/** The places of scheduled events by their names; undefined for a damaged record. */
-type Places = Map<string, Place | undefined>
+/** The timings of scheduled events by their names; undefined for a damaged record. */
+type Timings = Map<string, Timing | undefined>
 
 export class ScheduleWriter {
   readonly #context: WriterContext
   /** What earlier appends of the same commit have changed; null for a removed event. */
-  readonly #planned = new Map<string, Place | null>()
+  readonly #planned = new Map<string, Timing | null>()
   readonly #pool: BytePool
   #lastOrder = 0
 
@@ -69,7 +73,7 @@ export class ScheduleWriter {
   ): WorkOptions {
     const { timer, time } = this.#context
     const firstTimes = checkRecurring(timer.calendar, parts, () => time.latest())
-    const stored: Places = new Map()
+    const stored: Timings = new Map()
     return {
       parts,
       bytes,
@@ -88,7 +92,7 @@ export class ScheduleWriter {
     }
   }
 
-  async #load(parts: readonly AppendPart[], stored: Places): Promise<void> {
+  async #load(parts: readonly AppendPart[], stored: Timings): Promise<void> {
     const { store } = this.#context
     const names: string[] = []
     for (const { changes } of parts) {
@@ -103,7 +107,7 @@ export class ScheduleWriter {
       )
       for (let index = 0; index < some.length; index++) {
         const name = some[index]!
-        if (records[index] !== undefined) stored.set(name, storedPlace(records[index]!))
+        if (records[index] !== undefined) stored.set(name, storedTiming(records[index]!))
       }
     }
   }
@@ -111,7 +115,7 @@ export class ScheduleWriter {
   #plan(
     parts: readonly AppendPart[],
     receipts: readonly Receipt[],
-    stored: Places,
+    stored: Timings,
     firstTimes: FirstTimes,
   ): StoreOperation[] {
     const { format, time } = this.#context
@@ -146,7 +150,7 @@ export class ScheduleWriter {
   /** Only the recurrence decides whether an event keeps its time. Its content may differ at each start of a program. */
   #timeOf(
     { atMs, delayMs, recurrence, unless }: CheckedSchedule,
-    former: Place | undefined,
+    former: Timing | undefined,
     nowMs: number,
     firstTimes: FirstTimes,
   ): WaitingTime {
@@ -163,7 +167,8 @@ export class ScheduleWriter {
       !(this.#isFromWrongClock(former, nowMs) && first() < former.atMs)
     ) {
       if (JSON.stringify(former.unless?.in) === JSON.stringify(unless?.in)) return former
-      // A server checks the right to read these topics before it runs a position, so other topics need another position.
+      // A server checks the permission to read these topics before it runs a position, so other topics need another
+      // position.
       this.#lastOrder = Math.max(this.#lastOrder, former.order)
       return { atMs: former.atMs, order: ++this.#lastOrder }
     }
@@ -175,26 +180,26 @@ export class ScheduleWriter {
     return isFromWrongClock({ atMs, scheduledMs: order / 1000, lastIdMs, nowMs })
   }
 
-  #isWaiting(name: string, stored: Places): boolean {
+  #isWaiting(name: string, stored: Timings): boolean {
     const planned = this.#planned.get(name)
     return planned === undefined ? stored.has(name) : planned !== null
   }
 
-  /** Returns the place that the event had. */
-  #remove(name: string, stored: Places, into: StoreOperation[]): Place | undefined {
+  /** Returns the timing that the event had. */
+  #remove(name: string, stored: Timings, into: StoreOperation[]): Timing | undefined {
     const { store, timer } = this.#context
     if (!this.#isWaiting(name, stored)) return undefined
-    const place = this.#planned.get(name) ?? stored.get(name)
+    const timing = this.#planned.get(name) ?? stored.get(name)
     this.#planned.set(name, null)
     timer.noteRemoved()
-    into.push(...deleteWaiting(store, name, place && positionOf(name, place), this.#pool))
-    return place
+    into.push(...deleteWaiting(store, name, timing && positionOf(name, timing), this.#pool))
+    return timing
   }
 
   #add(name: string, added: CheckedSchedule, time: WaitingTime, into: StoreOperation[]): void {
     const { store, timer } = this.#context
     const position = positionOf(name, time)
-    this.#planned.set(name, placeOf(time, added))
+    this.#planned.set(name, timingOf(time, added))
     timer.noteAdded(time.atMs, position)
     this.#context.conditions.note(added.topic, added)
     const record = encodeWaiting(this.#pool, time, added)
@@ -202,11 +207,11 @@ export class ScheduleWriter {
   }
 }
 
-function placeOf({ atMs, order }: WaitingTime, { recurrence, unless }: WaitingContent): Place {
+function timingOf({ atMs, order }: WaitingTime, { recurrence, unless }: WaitingContent): Timing {
   return { atMs, order, unless, rule: recurrence && ruleOf(recurrence) }
 }
 
-function storedPlace(bytes: Uint8Array): Place | undefined {
+function storedTiming(bytes: Uint8Array): Timing | undefined {
   const record = decoded(() => decodeWaiting(bytes))
-  return record instanceof Error ? undefined : placeOf(record, record)
+  return record instanceof Error ? undefined : timingOf(record, record)
 }

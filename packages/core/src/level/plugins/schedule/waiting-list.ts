@@ -1,4 +1,9 @@
-/** Lists scheduled events in the order in which the log will append them. */
+/**
+ * Lists scheduled events in the order in which the log will append them.
+ *
+ * The store has each event twice: by its *name* (topic and key), and by its *position*, a text that sorts by the due
+ * time. A list of a few events reads them by name and sorts them. Any other list scans the positions and filters them.
+ */
 import type { TopicSelector } from '../../../contract/api/read-api.js'
 import type { ScheduledOptions } from '../../../contract/api/schedule-api.js'
 import { WaitingEvent } from '../../../contract/api/waiting-event.js'

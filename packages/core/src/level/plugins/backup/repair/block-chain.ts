@@ -1,11 +1,15 @@
-/** Writes the intact blocks of a topic from its end to its start, and notes what is missing between them. */
+/**
+ * For a repair: writes the intact blocks of one topic to the new log, from the topic's end to its start, and notes the
+ * gaps in their sequences. A *block* is a stored value with consecutive events. Later steps fill the gaps with
+ * placeholders.
+ */
 import type { EventReference } from '../../../../contract/api/cursor-api.js'
 import type { Block } from '../../../../contract/format/block.js'
 import { partsOf } from '../../../../contract/format/block-parts.js'
 import { BlockRange } from '../../../../contract/format/block-range.js'
 import { type TopicRecord, encodeTopicRecord } from '../../../../contract/format/topic-record.js'
 import { appendId } from '../../../store/keyspace.js'
-import type { IdRun } from './block-order.js'
+import type { IdRange } from './block-order.js'
 import { writeErasureNotes } from './erasure-notes.js'
 import type { Rebuild } from './rebuild.js'
 import type { Survey } from './survey.js'
@@ -19,7 +23,7 @@ export interface Gap {
 }
 
 /** The ids that the lost events may have had. */
-export function idsOf({ before, after }: Gap): IdRun {
+export function idsOf({ before, after }: Gap): IdRange {
   return { firstId: before.id + 1n, lastId: after.id - 1n }
 }
 
@@ -50,7 +54,7 @@ export class BlockChain {
     this.first = block
   }
 
-  /** Notes that the topic reached up to this event. */
+  /** Notes a gap at the end, if the topic is known to have gone on from `before` to this event. */
   extend(before: EventReference, { id, sequence }: EventReference): void {
     this.#noteGap(before, { id: id + 1n, sequence: sequence + 1 })
   }
@@ -87,7 +91,7 @@ export class BlockChain {
   }
 }
 
-/** The place before the first event of a topic that is not trimmed. */
+/** The position before the first event of a topic that is not trimmed. */
 export function startOf({ createdId, trimmed }: TopicRecord): EventReference {
   return { id: trimmed.id < createdId ? createdId - 1n : trimmed.id, sequence: trimmed.sequence }
 }

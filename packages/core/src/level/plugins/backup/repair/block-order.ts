@@ -1,17 +1,21 @@
-/** A rebuild writes blocks topic by topic. A temporary store sorts their names into the order of the log. */
+/**
+ * A repair writes blocks topic by topic, but the commits and the label index need them in the order of their ids. So
+ * this class keeps each block's ids, topic and labels in a temporary store, which sorts them. It also tells which ids
+ * are free for placeholders.
+ */
 import { RecordReader, RecordWriter } from '../../../../contract/format/record.js'
 import { trailingId } from '../../../store/keyspace.js'
 import type { BatchWriter } from '../../../store/batch-writer.js'
 
 /** Consecutive ids. */
-export interface IdRun {
+export interface IdRange {
   readonly firstId: bigint
   readonly lastId: bigint
 }
 
-interface OrderedBlock extends IdRun {
+interface OrderedBlock extends IdRange {
   readonly topic: string
-  /** The labels of its events. */
+  /** The hashes of the types and tags of its events. */
   readonly hashes: Uint32Array
 }
 
@@ -22,12 +26,12 @@ export class BlockOrder {
     this.#scratch = scratch
   }
 
-  add(topic: string, run: IdRun, hashes: Uint32Array = new Uint32Array(0)): Promise<void> {
-    const value = new RecordWriter().id(run.lastId).text(topic).words(hashes).seal()
-    return this.#scratch.put(this.#keyOf(run.firstId), value)
+  add(topic: string, ids: IdRange, hashes: Uint32Array = new Uint32Array(0)): Promise<void> {
+    const value = new RecordWriter().id(ids.lastId).text(topic).words(hashes).seal()
+    return this.#scratch.put(this.#keyOf(ids.firstId), value)
   }
 
-  remove({ firstId }: IdRun): Promise<void> {
+  remove({ firstId }: IdRange): Promise<void> {
     return this.#scratch.add([{ type: 'del', key: this.#keyOf(firstId) }])
   }
 
@@ -51,7 +55,7 @@ export class BlockOrder {
   }
 
   /** Yields the ids within some bounds that no block has, the highest first. */
-  async *free({ firstId, lastId }: IdRun): AsyncGenerator<IdRun, void, undefined> {
+  async *free({ firstId, lastId }: IdRange): AsyncGenerator<IdRange, void, undefined> {
     let highest = lastId
     for await (const block of this.blocks(lastId)) {
       if (block.lastId < firstId) break

@@ -1,6 +1,8 @@
 /**
- * A compaction of LevelDB copies damage to new tables with valid checksums. The values of a log have
- * checksums of their own, but its keys have none.
+ * Corrects the damaged keys of blocks during a repair. A compaction of LevelDB copies damage to new tables with valid
+ * checksums. The values of a log have checksums of their own, but its keys have none.
+ *
+ * `remains` is the damaged store, and a `Remnant` is the last known version of one of its keys.
  */
 import { nameBytes } from '../../../../contract/arguments/names.js'
 import { Block } from '../../../../contract/format/block.js'

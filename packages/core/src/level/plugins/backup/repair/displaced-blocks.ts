@@ -1,6 +1,7 @@
 /**
- * A log that lost events without notice has given their sequences to later ones. The earlier events keep
- * their ids and sequences too, in a topic of their own.
+ * A log that lost events without notice has given their sequences to later ones. If a repair finds the earlier events,
+ * they are *displaced*: both cannot be in one topic. They keep their ids and sequences too, in a new topic
+ * `TOPIC.recovered-N`. Each `BlockChain` writes one such topic, from its end to its start.
  */
 import type { Block } from '../../../../contract/format/block.js'
 import { bytesOfText } from '../../../../contract/text/utf8.js'

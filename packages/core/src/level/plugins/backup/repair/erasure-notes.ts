@@ -1,4 +1,8 @@
-/** The meta entries of erasure: what they prove about a block, and those that the new log needs. */
+/**
+ * What a repair does with the *notes* in the `meta` sublevel. A redaction writes a note with the hash of each block
+ * that it rewrites, and other notes say which topics have dead letters. The notes of the damaged store (`remains`) can
+ * prove that a block is from before a redaction. Those of the new log (`target`) are derived from its blocks.
+ */
 import type { Block } from '../../../../contract/format/block.js'
 import { RecordReader } from '../../../../contract/format/record.js'
 import { mayHaveRedactions } from '../../../../contract/format/redaction-mark.js'
@@ -36,10 +40,10 @@ export async function isBeforeRedaction(
     if (value === undefined) return false
     const note = readRedactionNote(store, [remnant.key, value])
     if (note.firstId > block.firstId) return false
-    const own = redactionNote(store, note.atId, note, block.bytes) as { value: Uint8Array }
+    const expected = redactionNote(store, note.atId, note, block.bytes) as { value: Uint8Array }
     const isCut =
       note.lastId === block.lastId && note.firstId <= trimmedId && trimmedId < block.firstId
-    return compareBytes(own.value, value) !== 0 && !(isCut && mayHaveRedactions(block))
+    return compareBytes(expected.value, value) !== 0 && !(isCut && mayHaveRedactions(block))
   }
   return false
 }

@@ -1,4 +1,10 @@
-/** Copies the spans of the history. After a loss, or with recovered events, the new log begins a history of its own. */
+/**
+ * The step of a repair that copies the log's history. A history is a list of *spans*, one for each opening that changed
+ * the log. Backups and projections use it to check that a log continues the state that they know.
+ *
+ * After a loss, or with recovered events, the repair marks the affected spans and adds a new one, so that such a check
+ * fails.
+ */
 import type { Span } from '../../../../contract/format/span-record.js'
 import { withLoss } from '../../../../contract/history/losses.js'
 import {
@@ -10,7 +16,7 @@ import {
   spansRange,
 } from '../../../history/span-entries.js'
 import type { Gap } from './block-chain.js'
-import type { IdRun } from './block-order.js'
+import type { IdRange } from './block-order.js'
 import type { Rebuild } from './rebuild.js'
 import { exists } from './remains.js'
 import type { Survey } from './survey.js'
@@ -19,7 +25,7 @@ import type { Survey } from './survey.js'
 export async function copySpans(
   rebuild: Rebuild,
   gaps: readonly Gap[],
-  guessed: IdRun | undefined,
+  guessed: IdRange | undefined,
   { lastId, recoveredId }: Survey,
 ): Promise<void> {
   const { remains, target, report } = rebuild
@@ -33,7 +39,7 @@ export async function copySpans(
     const span = value && spanOfEntry(rebuild, [remnant.key, value])
     if (span !== undefined && span.afterId > keptId) break
     length = numberOfKey(rebuild, remnant.key)
-    // A search needs a row without holes.
+    // A search needs consecutive numbers.
     if (span === undefined || spans.at(-1)?.number !== length - 1) spans = []
     if (span !== undefined) spans.push(span)
   }
@@ -41,14 +47,14 @@ export async function copySpans(
   // The first span keeps the losses before the known spans. A log that lacks it gets an empty one.
   if (fromId !== undefined && spans[0]?.number !== 1)
     spans.unshift(newSpan(1, spans[0]?.afterId ?? keptId))
-  const own = newSpan(Math.max(length, 1) + 1, keptId)
+  const repairSpan = newSpan(Math.max(length, 1) + 1, keptId)
   const throughId = guessed?.lastId ?? 0n
-  const hash = Number.parseInt(own.name.slice(0, 8), 16)
+  const hash = Number.parseInt(repairSpan.name.slice(0, 8), 16)
   for (const [at, span] of spans.entries()) {
     const isHit = fromId !== undefined && fromId <= (spans[at + 1]?.afterId ?? lastId)
     await target.add([putSpan(rebuild, isHit ? withLoss(span, { fromId, throughId, hash }) : span)])
   }
-  if (fromId !== undefined) await target.add(addSpan(rebuild, own))
+  if (fromId !== undefined) await target.add(addSpan(rebuild, repairSpan))
   if (recoveredId === undefined) return
   report.changes.push({
     message:

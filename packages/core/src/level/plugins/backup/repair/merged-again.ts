@@ -1,6 +1,7 @@
 /**
- * Makes a damaged merged block again, from the blocks that it has replaced. These may have events that were trimmed,
- * deleted or redacted since. So the result counts only if it has the length and the checksum of the damaged block.
+ * For a repair: rebuilds a damaged block that a background merge has made of small ones, from the old copies of those
+ * in the damaged store (`remains`). The copies may have events that were trimmed, deleted or redacted since. So the
+ * result counts only if it has the length and the checksum of the damaged block.
  */
 import { Block } from '../../../../contract/format/block.js'
 import { BlockError } from '../../../../contract/format/block-error.js'

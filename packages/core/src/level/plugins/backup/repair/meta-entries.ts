@@ -1,4 +1,8 @@
-/** Copies the meta entries, also those that this version does not know, and replaces lost ones. */
+/**
+ * The step of a repair that copies the `meta` sublevel from the damaged store (`remains`) to the new log (`target`). It
+ * also copies entries that this version does not know, and leaves out those that other steps write. It replaces a lost
+ * format, log id or interval of the time index.
+ */
 import { GoetheError } from '../../../../contract/errors.js'
 import { featuresOf, formatOf, isKnownFormat } from '../../../../contract/format/features.js'
 import { RecordReader, RecordWriter } from '../../../../contract/format/record.js'

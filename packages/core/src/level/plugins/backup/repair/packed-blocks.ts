@@ -1,6 +1,7 @@
 /**
- * Takes damaged and lost blocks from their packs. The batch that removes or replaces a block deletes its pack. So
- * unless such a deletion may be lost, a pack has the last version of each of its blocks.
+ * The step of a repair that restores damaged and lost blocks within the damaged store (`remains`), from their packs. A
+ * *pack* is a second copy of many small blocks. The batch that removes or replaces a block deletes its pack. So unless
+ * such a deletion may be lost, a pack has the last version of each of its blocks.
  */
 import type { Block } from '../../../../contract/format/block.js'
 import { blocksOfPack, keysFrom, spanOfKey } from '../../../store/pack-entries.js'

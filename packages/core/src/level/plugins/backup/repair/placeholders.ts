@@ -1,6 +1,9 @@
 /**
- * Puts a placeholder in the place of each lost event, so that sequences have no gaps and readers see the loss.
- * A placeholder needs an id between those of its neighbours that no other event has.
+ * The step of a repair that writes a placeholder for each lost event, so that sequences have no gaps and readers see
+ * the loss. A placeholder needs an id between those of its neighbours that no other event has.
+ *
+ * A `Gap` is a range of lost events of one topic. `order` knows which ids the new log has used, and `survey` knows at
+ * which ids the lost blocks ended.
  */
 import { LogEvent } from '../../../../contract/api/log-event.js'
 import { assert } from '../../../../contract/errors.js'
@@ -9,14 +12,14 @@ import { lostMark } from '../../../../contract/format/lost-mark.js'
 import { decodeTopicRecord, encodeTopicRecord } from '../../../../contract/format/topic-record.js'
 import { appendId } from '../../../store/keyspace.js'
 import { type Gap, idsOf } from './block-chain.js'
-import type { BlockOrder, IdRun } from './block-order.js'
+import type { BlockOrder, IdRange } from './block-order.js'
 import type { Rebuild } from './rebuild.js'
 import type { Survey } from './survey.js'
 
 /** So many placeholders are about as large as other blocks with attributes. */
 const perBlockMax = 200
 
-interface StandInBlock extends IdRun {
+interface PlaceholderBlock extends IdRange {
   readonly topic: string
   readonly firstSequence: number
 }
@@ -27,7 +30,7 @@ export async function fillGaps(
   survey: Survey,
   gaps: readonly Gap[],
   at: Date,
-): Promise<IdRun | undefined> {
+): Promise<IdRange | undefined> {
   const { order, target, keyspaces, report, features } = rebuild
   const narrowed: Gap[] = []
   for (const gap of gaps) {
@@ -60,7 +63,7 @@ export async function fillGaps(
   return gaps.length === 0 ? undefined : [...gaps.map(idsOf), ...blocks].reduce(covering)
 }
 
-function covering(one: IdRun, other: IdRun): IdRun {
+function covering(one: IdRange, other: IdRange): IdRange {
   return {
     firstId: one.firstId < other.firstId ? one.firstId : other.firstId,
     lastId: one.lastId > other.lastId ? one.lastId : other.lastId,
@@ -69,7 +72,7 @@ function covering(one: IdRun, other: IdRun): IdRun {
 
 /**
  * Splits a gap, so that a placeholder gets the last id of each lost block. Nothing tells how many events each block had.
- * So the last block takes all that are left, and no placeholder comes before the place of its event.
+ * So the last block takes all that are left, and no placeholder comes before the id of its event.
  */
 async function* byBlock(survey: Survey, gap: Gap): AsyncGenerator<Gap, void, undefined> {
   const { topic, after } = gap
@@ -119,8 +122,8 @@ function withFirstApart(gap: Gap): Gap[] {
 async function assignIds(
   order: BlockOrder,
   gaps: readonly Gap[],
-): Promise<StandInBlock[] | undefined> {
-  const blocks: StandInBlock[] = []
+): Promise<PlaceholderBlock[] | undefined> {
+  const blocks: PlaceholderBlock[] = []
   const sorted = gaps
     .flatMap(withFirstApart)
     .sort((one, other) => Number(other.before.id - one.before.id))

@@ -110,8 +110,8 @@ async function reconcileCursor(
   if (cursor.sequence === 0 && cursor.acknowledged.length === 0) return cursor
   const record = await newTopicRecord(rebuild, topic)
   if (record === undefined) return undefined
-  const own = gaps.filter((gap) => gap.topic === topic)
-  const reconciled = await withPlaceholderIds(rebuild, own, cursor)
+  const topicGaps = gaps.filter((gap) => gap.topic === topic)
+  const reconciled = await withPlaceholderIds(rebuild, topicGaps, cursor)
   const { to, toId } = reconciled.acknowledged.at(-1) ?? {
     to: reconciled.sequence,
     toId: reconciled.id,

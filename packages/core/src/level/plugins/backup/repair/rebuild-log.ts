@@ -1,6 +1,6 @@
 /**
- * Builds a sound log from the remains of a damaged one. It copies blocks, records and meta entries, and
- * derives all else from them. docs/5-operate/troubleshooting.md has the rules.
+ * Runs the steps of a repair, which builds a sound log from what is left of a damaged one, its *remains*. It copies
+ * blocks, records and meta entries, and derives all else from them. docs/5-operate/troubleshooting.md has the rules.
  */
 import type { Database } from '../../../store/database.js'
 import { Store } from '../../../store/store.js'

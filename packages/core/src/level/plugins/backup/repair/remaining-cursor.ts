@@ -1,4 +1,7 @@
-/** Reads what is left of a cursor. */
+/**
+ * Reads a cursor from the damaged store during a repair. A cursor has one entry, and if its lists are long, also
+ * *deltas*: further entries with the changes to those lists.
+ */
 import { decodeCursor } from '../../../../contract/format/cursor-entry.js'
 import type { CursorRecord } from '../../../../contract/format/cursor-record.js'
 import { noWorkAhead } from '../../../../contract/format/work-ahead.js'

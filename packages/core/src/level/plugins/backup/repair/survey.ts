@@ -1,4 +1,8 @@
-/** Collects what any entry of the remains mentions: topics, blocks and ids. A temporary store keeps them. */
+/**
+ * The first pass of a repair over the damaged store (`remains`). It collects the topics, the blocks and the highest id
+ * that any entry mentions, so that later steps know what the log had even where the data itself is lost. A temporary
+ * store keeps the results.
+ */
 import { isOverSeveral } from '../../../../contract/arguments/cursor-topics.js'
 import { decodeCommit } from '../../../format/commit-record.js'
 import { appendId, trailingId } from '../../../store/keyspace.js'

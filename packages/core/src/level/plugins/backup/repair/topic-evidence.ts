@@ -1,4 +1,8 @@
-/** What other entries tell about a topic whose record or blocks may be lost. */
+/**
+ * For a repair: what other entries of the damaged store (`remains`) tell about a topic whose record or blocks may be
+ * lost. A `Remnant` is the last known version of a key there. It `isDoubtful` if a damaged file may have had a later
+ * version, and `isForgotten` if the log had lost it without notice.
+ */
 import type { EventReference } from '../../../../contract/api/cursor-api.js'
 import { Block } from '../../../../contract/format/block.js'
 import { decodeTimeIndexEntry } from '../../../format/time-index-entry.js'

@@ -1,4 +1,11 @@
-/** Decides which blocks belong to a topic, and where it begins and ends. */
+/**
+ * The step of a repair that rebuilds one topic. It decides which blocks belong to the topic, and where the topic begins
+ * and ends. It goes from the last block to the first, so that the newest events win if a sequence was used twice.
+ *
+ * A `Remnant` is the last known version of a key in the damaged store (`remains`). It `isDoubtful` if a damaged file
+ * may have had a later version, and `isForgotten` if the log had lost it without notice and may have gone on without
+ * it. The `survey` knows the blocks that any entry mentions, also lost ones.
+ */
 import type { EventReference } from '../../../../contract/api/cursor-api.js'
 import type { Block } from '../../../../contract/format/block.js'
 import {
@@ -116,7 +123,7 @@ class TopicRebuild {
       if (remnant.isForgotten) this.#survey.noteRecovered(block.firstId)
     }
     const { first } = chain
-    // So is the record, if it has trimmed the sequence of a later event.
+    // The record also belongs to such a deleted topic, if it has trimmed the sequence of a later event.
     if (first && first.firstSequence + first.indexOf(trimmed.id + 1n) <= trimmed.sequence) {
       this.#record = unknownRecord
     }

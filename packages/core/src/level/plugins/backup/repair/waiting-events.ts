@@ -1,4 +1,8 @@
-/** Copies the records of scheduled events, and derives their order from them. */
+/**
+ * The step of a repair that copies the records of scheduled events from the damaged store (`remains`), and derives
+ * their order from them. A record `isDoubtful` if a later version or its deletion may be lost. The repair then skips
+ * what was due, because the log may have appended it already.
+ */
 import { partsOfName, positionOf } from '../../../../contract/arguments/waiting-position.js'
 import { BytePool } from '../../../../contract/format/byte-pool.js'
 import {

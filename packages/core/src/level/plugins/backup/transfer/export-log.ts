@@ -2,6 +2,10 @@
  * Writes a log as one stream of frames: the records of its topics, its commits in order, then the
  * cursors, producers and scheduled events. An incremental export leaves out only older commits; it has all records.
  * If the store has snapshots, the export shows one moment.
+ *
+ * A *commit* lists the *blocks* of one write, each with consecutive events of one topic. With `onDamage`, the export
+ * has *marks*, that is placeholders, for damaged events. The header has the *spans* of the log's history, one for each
+ * opening that changed the log, by which an import checks that the export continues its log.
  */
 import type {
   ByteSink,
@@ -113,7 +117,7 @@ async function checkContinues(
   const point = pointOfText(checkPoint('since', since))!
   if ((await history.includes(point)) !== false) return
   // The export before may have marks for damaged events of this log. But a restored log keeps the marks that this
-  // log had imported, also after a later import has mended them here.
+  // log had imported, also after a later import has replaced them here.
   const isOwnDamage = point.lastId > ((await readImport(store, undefined))?.throughId ?? -1n)
   if (isOwnDamage && (await history.includes(withoutLoss(point))) !== false) return
   throw divergedExportError(since)
@@ -128,7 +132,7 @@ class Exporter {
   readonly #snapshot: ReturnType<Store['snapshot']>
   readonly #marks: ExportMarks
   /** The last id that the log had reported at the start. */
-  readonly #knownId: bigint
+  readonly #reportedId: bigint
   readonly #features: StoreFormat['features']
   /** The last trimmed id of each topic that has one. The first stored block may still have such events. */
   readonly #trimmedIds = new Map<string, bigint>()
@@ -148,13 +152,13 @@ class Exporter {
     this.#writer = new ExportWriter(output)
     this.#options = options
     this.#snapshot = store.stableSnapshot()
-    this.#knownId = log.lastId()
+    this.#reportedId = log.lastId()
     this.#features = log.format.features
     this.#marks = new ExportMarks({
       store,
       snapshot: this.#snapshot,
       after,
-      mark: lostMark(dateOf(this.#knownId)),
+      mark: lostMark(dateOf(this.#reportedId)),
       onDamage: (error) => this.#leaveOut(error),
     })
   }
@@ -174,9 +178,9 @@ class Exporter {
     const imported = await readImport(this.#store, this.#snapshot)
     if (imported?.complete === false) throw incompleteImportError()
     const loss = lossOfMarks(imported?.marked)
-    const known = await spansFrom(this.#store, after, this.#snapshot)
+    const storedSpans = await spansFrom(this.#store, after, this.#snapshot)
     // Without a snapshot, a span may have begun since.
-    const spans = known
+    const spans = storedSpans
       .filter(({ afterId }) => afterId <= lastId)
       .map((span) => withLoss(span, loss))
     const marked = this.#options.onDamage === undefined ? [] : await this.#findDamage(lastId)
@@ -204,7 +208,7 @@ class Exporter {
    */
   async #findLastId(): Promise<bigint> {
     const snapshot = this.#snapshot
-    if (snapshot === undefined) return this.#knownId
+    if (snapshot === undefined) return this.#reportedId
     const range = this.#store.keyspaces.commits.range()
     const last = await this.#store.first(range, { reverse: true, snapshot })
     return last === undefined ? 0n : trailingId(last[0])

@@ -1,4 +1,7 @@
-/** An export has each cursor as one record, also if the store has it as deltas. */
+/**
+ * An export has each cursor as one record. The store keeps the changes to a cursor's long lists in separate entries,
+ * its *deltas*, so this file joins them.
+ */
 import { decodeCursor, encodeCursor } from '../../../../contract/format/cursor-entry.js'
 import { type CursorReads, loadCursor } from '../../../store/cursor-entries.js'
 import type { DatabaseSnapshot } from '../../../store/database.js'

@@ -17,7 +17,7 @@ export interface ImportBatchContext {
 }
 
 interface ImportStart extends Omit<ImportMeta, 'complete' | 'spanName'> {
-  /** The point of the exported log. */
+  /** The point in its history at which the exported log stood. */
   point: string
 }
 
@@ -26,6 +26,10 @@ export class ImportBatch {
   readonly #context: ImportBatchContext
   readonly #spans: ImportedSpans
   readonly #start: ImportStart
+  /**
+   * Set once an import removes or redacts events. It names the state of that export, and no older one can complete the
+   * import.
+   */
   #goal: string | undefined
   #operations: StoreOperation[] = []
   #bytes = 0
@@ -58,7 +62,10 @@ export class ImportBatch {
     if (this.#bytes >= batchBytes) await this.write({ complete: false })
   }
 
-  /** Writes the batch. Call it before the import removes or redacts events, which no older export can bring back. */
+  /**
+   * Writes the batch with the goal. Call it before the import removes or redacts events, which no older export can
+   * bring back.
+   */
   async writeGoal(): Promise<void> {
     this.#goal = this.#start.point
     await this.write({ complete: false })

@@ -1,4 +1,11 @@
-/** Decides by their histories whether an export continues a log, and gives the log the spans of the export. */
+/**
+ * Decides by their histories whether an export continues a log, and gives the log the spans of the export.
+ *
+ * A history, or `Lineage`, is a list of *spans*, one for each opening that changed a log. A *point* names one state
+ * within a span. Beside events, a span counts *changes* of cursors and scheduled events, which an import must not undo,
+ * and *edits*, such as trims and redactions, which a standby may make by itself. The *goal* is the point of an export
+ * whose incomplete import has removed events.
+ */
 import {
   type Point,
   barePoint,
@@ -45,17 +52,19 @@ export async function importedSpans(
 ): Promise<ImportedSpans | undefined> {
   const { store, history } = context
   const { spans = [], lastId } = header
-  const theirs = header.spans && sourcePoint(header)
+  const theirPoint = header.spans && sourcePoint(header)
   const lineage = history.storedLineage
   const goal = pointOfText(context.imported()?.goal ?? '')
-  const isShort = goal !== undefined && (await includes(lineageOf(spans, lastId), goal)) === false
-  if (isShort && lastId > context.lastId()) throw halfImported(goal)
-  if (isShort || lastId < context.lastId()) {
+  const endsBeforeGoal =
+    goal !== undefined && (await includes(lineageOf(spans, lastId), goal)) === false
+  if (endsBeforeGoal && lastId > context.lastId()) throw halfImported(goal)
+  if (endsBeforeGoal || lastId < context.lastId()) {
     // Until an import ends, the spans of the log count only its events.
     const isHalfway = context.imported()?.complete === false
-    const point = theirs && isHalfway ? { ...theirs, changes: undefined, edits: 0 } : theirs
+    const point =
+      theirPoint && isHalfway ? { ...theirPoint, changes: undefined, edits: 0 } : theirPoint
     if (point && (await includes(lineage, point)) === false)
-      throw otherHistoryError(theirs!, history.point)
+      throw otherHistoryError(theirPoint!, history.point)
     return undefined
   }
   // A standby may trim and erase by itself. The spans of the export take the place of those edits.
@@ -63,8 +72,8 @@ export async function importedSpans(
   const base = await beforeEdits(lineage, spanName)
   const last = await base.spanOf(base.length)
   if (await hasOwnChanges(context, last)) throw ownChangesError()
-  const own = spanName === undefined ? barePoint(base.lastId) : endPoint(last, base.lastId)
-  const continues = theirs && (await includes(lineageOf(spans, lastId), own))
+  const ourPoint = spanName === undefined ? barePoint(base.lastId) : endPoint(last, base.lastId)
+  const continues = theirPoint && (await includes(lineageOf(spans, lastId), ourPoint))
   if (continues === true) {
     const edits: StoreOperation[] = []
     for (let number = base.length + 1; number <= history.length; number++)
@@ -74,10 +83,10 @@ export async function importedSpans(
     return new ImportedSpans(store, spans, last, edits)
   }
   // An earlier version changes cursors and scheduled events without a span, so the same point may be a later state.
-  const isSame = theirs && textOfPoint(theirs) === textOfPoint(endPoint(last, base.lastId))
-  if (lastId === context.lastId() && !isSame && (await isAhead(lineage, theirs, base)))
+  const isSame = theirPoint && textOfPoint(theirPoint) === textOfPoint(endPoint(last, base.lastId))
+  if (lastId === context.lastId() && !isSame && (await isAhead(lineage, theirPoint, base)))
     return undefined
-  if (continues === false) throw otherHistoryError(theirs!, history.point)
+  if (continues === false) throw otherHistoryError(theirPoint!, history.point)
   // An earlier version took part, so the spans of the log may not tell how it came to the state of the export.
   const stale: StoreOperation[] = []
   for await (const [key] of store.scan(spansRange(store), { keysOnly: true }))
@@ -142,12 +151,13 @@ async function hasOwnChanges(context: HistoryContext, last: Span | undefined): P
 /** Whether the log has gone beyond an export with the same last event. */
 async function isAhead(
   lineage: Lineage,
-  theirs: Point | undefined,
+  theirPoint: Point | undefined,
   base: Lineage,
 ): Promise<boolean> {
-  if (theirs !== undefined && theirs.name !== '') return (await includes(lineage, theirs)) === true
+  if (theirPoint !== undefined && theirPoint.name !== '')
+    return (await includes(lineage, theirPoint)) === true
   if (base.length === 0 || (await base.spanOf(1))?.afterId !== base.lastId) return false
-  if (theirs !== undefined) return true
+  if (theirPoint !== undefined) return true
   throw new GoetheError(
     'GOETHE_NOT_EMPTY',
     'An earlier version of Goethe wrote this export, which may be older than the cursors and scheduled events of ' +

@@ -6,7 +6,10 @@ import { reading } from '../../../store/stored-entry.js'
 import type { ExportedTopics } from './import-topics.js'
 import { lackingTopicsMax } from '../../../../contract/backup/transfer-rules.js'
 
-/** `lastId` is that of the log before the import. `marks` stand for events that the exported log may have. */
+/**
+ * `lastId` is that of the log before the import. `marks` are this log's placeholders for events that the exported log
+ * may have.
+ */
 export async function lackingTopics(
   store: Store,
   lastId: bigint,
@@ -19,9 +22,9 @@ export async function lackingTopics(
   if (lacking.size === 0) return []
   for await (const [key, value] of store.scan(topics.range())) {
     const topic = topics.text(key)
-    const own = reading('topics', key, topic, () => decodeTopicRecord(value))
+    const ours = reading('topics', key, topic, () => decodeTopicRecord(value))
     const theirs = exported.get(topic)?.record
-    if (theirs?.createdId === own.createdId && own.trimmed.sequence <= theirs.trimmed.sequence)
+    if (theirs?.createdId === ours.createdId && ours.trimmed.sequence <= theirs.trimmed.sequence)
       lacking.delete(topic)
   }
   for (const { topic } of marks) lacking.add(topic)

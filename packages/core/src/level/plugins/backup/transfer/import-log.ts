@@ -3,6 +3,9 @@
  * with the events. So an interrupted import continues where it stopped when it is called with the
  * same export again. Until the end frame, the log rejects all other writes. All checks that can refuse an
  * export come before the first change.
+ *
+ * A *mark* is a placeholder that an export has for a damaged event or record. The *spans* of a log's history, one for
+ * each opening that changed it, tell whether the export continues this log.
  */
 import type { ImportOptions, TransferResult } from '../../../../contract/api/upkeep-api.js'
 import { checkImport } from '../../../../contract/arguments/transfer-options.js'
@@ -180,10 +183,10 @@ class Importer {
 
   /** The marks that the log has after the import. It keeps its own copy of an event that the export has lost. */
   #markedAfter({ marked }: ExportHeader): MarkedRange[] {
-    const own = this.#marked()
+    const existing = this.#marked()
     const isNew = ({ topic, lastId }: MarkedRange): boolean =>
-      lastId > this.#context.lastId() && !isMarked(own, topic, lastId)
-    return [...own, ...marked.filter(isNew), ...marked.filter(isRecordMark)]
+      lastId > this.#context.lastId() && !isMarked(existing, topic, lastId)
+    return [...existing, ...marked.filter(isNew), ...marked.filter(isRecordMark)]
   }
 
   async #commit(into: Target, id: bigint, exported: readonly Block[]): Promise<void> {

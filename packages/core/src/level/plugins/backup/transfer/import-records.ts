@@ -17,7 +17,7 @@ import { allDeltas, cursorOfDelta } from '../../../store/cursor-entries.js'
 import { type Keyspace, compareBytes } from '../../../store/keyspace.js'
 import { ProducerResults } from '../../../../contract/format/producers.js'
 import type { Store } from '../../../store/store.js'
-import { StoredBeside } from './stored-beside.js'
+import { StoredEntryDiff } from './stored-entry-diff.js'
 import { reading } from '../../../store/stored-entry.js'
 import { type TopicRecord, encodeTopicRecord } from '../../../../contract/format/topic-record.js'
 import type { TopicStates } from '../../../state/topic-state.js'
@@ -39,10 +39,10 @@ export class RecordsImport {
   readonly #batch: ImportBatch
   readonly #plan: TopicsPlan
   readonly #leftOut: ReadonlySet<string>
-  readonly #cursors: StoredBeside
-  readonly #producers: StoredBeside
-  /** The topics with an early retention in this log that the export has not named so far. */
-  readonly #ownRetentions: Set<string>
+  readonly #cursors: StoredEntryDiff
+  readonly #producers: StoredEntryDiff
+  /** The topics without events that have a retention in this log, and that the export has not named so far. */
+  readonly #unmatchedRetentions: Set<string>
   /** Payload bytes of topics so far; the log's own state does not have them during the import. */
   readonly topicBytes = new Map<string, number>()
   readonly waiting: WaitingImport
@@ -56,7 +56,7 @@ export class RecordsImport {
     this.#context = context
     this.#batch = batch
     this.#plan = plan
-    this.#ownRetentions = new Set(context.trim.earlyRetentions.byTopic.keys())
+    this.#unmatchedRetentions = new Set(context.trim.earlyRetentions.byTopic.keys())
     this.#leftOut = new Set(marked.filter(isRecordMark).map(({ topic }) => topic))
     const { cursors, producers } = context.store.keyspaces
     this.#cursors = this.#storedIn('cursor', cursors)
@@ -93,7 +93,7 @@ export class RecordsImport {
   }
 
   earlyRetention(topic: string, retention: Retention | null): void {
-    this.#ownRetentions.delete(topic)
+    this.#unmatchedRetentions.delete(topic)
     for (const operation of this.#context.trim.earlyRetentions.operations(topic, retention))
       this.#batch.add(operation, topic.length + 64)
   }
@@ -113,7 +113,7 @@ export class RecordsImport {
 
   /** Removes all records that the export lacks. Call it after the export's last record. */
   async end(): Promise<void> {
-    for (const topic of this.#ownRetentions) this.earlyRetention(topic, null)
+    for (const topic of this.#unmatchedRetentions) this.earlyRetention(topic, null)
     await this.#cursors.finish(this.#remove)
     await this.#removeDeltas()
     await this.#producers.finish(this.#remove)
@@ -125,7 +125,7 @@ export class RecordsImport {
   }
 
   async #put(
-    stored: StoredBeside,
+    stored: StoredEntryDiff,
     topic: string,
     key: Uint8Array,
     bytes: Uint8Array,
@@ -137,7 +137,10 @@ export class RecordsImport {
     if (value !== undefined) this.#eraseReport(key)
   }
 
-  /** The cursors of an export are whole. So only a cursor that it leaves out still needs its deltas. */
+  /**
+   * The cursors of an export are whole. So only a cursor that it leaves out still needs its deltas, the separate
+   * entries with changes to its lists.
+   */
   async #removeDeltas(): Promise<void> {
     const { store } = this.#context
     const { keyspaces } = store
@@ -151,15 +154,16 @@ export class RecordsImport {
   #eraseReport(key: Uint8Array): void {
     const { store, trim } = this.#context
     if (!isReportKey(store, key)) return
-    for (const operation of trim.erasures.oblige([reportsSpan])) this.#batch.add(operation, 0)
+    for (const operation of trim.erasures.operationsToErase([reportsSpan]))
+      this.#batch.add(operation, 0)
   }
 
-  #storedIn(type: RecordType, keyspace: Keyspace): StoredBeside {
+  #storedIn(type: RecordType, keyspace: Keyspace): StoredEntryDiff {
     const isKept = (key: Uint8Array): boolean => {
       const { topic, name } = keyspace.names(key)
       return this.#isLeftOut(type, topic, name)
     }
-    return new StoredBeside(() => this.#context.store.scan(keyspace.range()), isKept)
+    return new StoredEntryDiff(() => this.#context.store.scan(keyspace.range()), isKept)
   }
 
   #isLeftOut(type: RecordType, topic: string, name: string): boolean {

@@ -36,32 +36,32 @@ export async function planTopics(
   const { store } = context
   const { topics } = store.keyspaces
   const hasNewEvents = header.lastId > context.lastId()
-  // Without both, the export may be older than the retention of the log.
+  // With neither new events nor a history, the export may be older than the retention of the log.
   const isCurrent = hasNewEvents || header.spans !== undefined
   const plan: TopicsPlan = { deletions: [], trims: [], records: new Map(), skipped: new Set() }
   const missing = new Map(exported)
   for await (const [key, value] of store.scan(topics.range())) {
     const topic = topics.text(key)
-    const known = reading('topics', key, topic, () => decodeTopicRecord(value))
+    const ours = reading('topics', key, topic, () => decodeTopicRecord(value))
     const theirs = exported.get(topic)
     // An incomplete import may have stored the record of a topic without its events.
-    if (theirs?.record.createdId !== known.createdId || known.createdId > context.lastId()) {
+    if (theirs?.record.createdId !== ours.createdId || ours.createdId > context.lastId()) {
       const createdId = theirs?.record.createdId ?? Infinity
-      if (createdId !== known.createdId && createdId > context.lastId()) plan.deletions.push(topic)
+      if (createdId !== ours.createdId && createdId > context.lastId()) plan.deletions.push(topic)
       continue
     }
     missing.delete(topic)
     const { trimmed, retention } = theirs.record
-    if (isCurrent && trimmed.sequence < known.trimmed.sequence && keepsLonger(theirs, known)) {
+    if (isCurrent && trimmed.sequence < ours.trimmed.sequence && keepsLonger(theirs, ours)) {
       throw topicRefusal(
         topic,
-        `lacks the sequences ${trimmed.sequence + 1} to ${known.trimmed.sequence} in this log, and the ` +
+        `lacks the sequences ${trimmed.sequence + 1} to ${ours.trimmed.sequence} in this log, and the ` +
           'exported log keeps them longer',
       )
     }
-    const isTrimmed = trimmed.id > known.trimmed.id
+    const isTrimmed = trimmed.id > ours.trimmed.id
     if (isTrimmed) plan.trims.push([topic, trimmed.id])
-    if (isTrimmed || !isSameRetention(retention, known.retention))
+    if (isTrimmed || !isSameRetention(retention, ours.retention))
       plan.records.set(topic, theirs.record)
   }
   for (const [topic, { record }] of missing) {
@@ -90,7 +90,7 @@ export function checkMarks(
   )
 }
 
-/** The marks of the log whose events the exported log has not removed, and the export does not mark. */
+/** The log's placeholders (*marks*) for events that the exported log has neither removed nor lost itself. */
 export function ownMarks(
   marked: readonly MarkedRange[],
   header: ExportHeader,
@@ -108,10 +108,10 @@ export function isMarked(ranges: readonly MarkedRange[], topic: string, id: bigi
 }
 
 /** True if the log has a retention, and the export lifts one of its limits or holds trimmed events. */
-function keepsLonger({ record, heldId }: ExportedTopic, own: TopicRecord): boolean {
-  if (own.retention === null) return false
-  if (heldId !== undefined && heldId < own.trimmed.id) return true
+function keepsLonger({ record, heldId }: ExportedTopic, ours: TopicRecord): boolean {
+  if (ours.retention === null) return false
+  if (heldId !== undefined && heldId < ours.trimmed.id) return true
   return (['ageMs', 'bytes', 'count'] as const).some(
-    (limit) => (record.retention?.[limit] ?? Infinity) > (own.retention?.[limit] ?? Infinity),
+    (limit) => (record.retention?.[limit] ?? Infinity) > (ours.retention?.[limit] ?? Infinity),
   )
 }

@@ -14,13 +14,13 @@ import {
   waitingRange,
 } from '../../../store/waiting-entries.js'
 import type { ImportBatch } from './import-batch.js'
-import { StoredBeside } from './stored-beside.js'
+import { StoredEntryDiff } from './stored-entry-diff.js'
 import type { TrimContext } from '../../removal/trim-context.js'
 
 export class WaitingImport {
   readonly #context: TrimContext
   readonly #batch: ImportBatch
-  readonly #stored: StoredBeside
+  readonly #stored: StoredEntryDiff
   /** True if the log may have had scheduled events before. */
   readonly #hadAny: boolean
 
@@ -32,7 +32,7 @@ export class WaitingImport {
     const { store, format } = context
     this.#context = context
     this.#batch = batch
-    this.#stored = new StoredBeside(
+    this.#stored = new StoredEntryDiff(
       () => store.scan(waitingRange(store)),
       (stored) => {
         const { topic, key } = partsOfName(nameOfKey(store, stored))
@@ -58,7 +58,7 @@ export class WaitingImport {
     if (!this.#hadAny) return
     await this.#stored.finish(this.#remove)
     // An export does not tell whether a redaction has removed one of them.
-    this.#write(this.#context.erasures.oblige([waitingSpan('')]))
+    this.#write(this.#context.erasures.operationsToErase([waitingSpan('')]))
   }
 
   close(): Promise<void> {

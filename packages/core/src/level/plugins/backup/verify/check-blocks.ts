@@ -1,3 +1,8 @@
+/**
+ * The first phase of `verify` over the entries. It decodes each *block*, a stored value with consecutive events of a
+ * topic, and checks that ids and sequences go on without a gap. It also works out what the time index should say, which
+ * has one entry for each topic and *interval* of time, so that a later phase can compare the two.
+ */
 import { Block } from '../../../../contract/format/block.js'
 import { timeIndexEntriesOf } from '../../../format/block-intervals.js'
 import { type TimeIndexEntry, intervalStart } from '../../../format/time-index-entry.js'
@@ -81,8 +86,8 @@ export async function* checkBlocks(
     yield { type: 'block', topic, lastId: id, isSearched, block: intact, trimmedId: walk.trimmedId }
     if (block instanceof Error) {
       if (walk.lastSequence >= 0) damage = await reads.damageAround({ topic, lastId: id })
-      const place = damage === undefined ? '' : `; this costs ${rangeText(damage)}`
-      yield problem('events', topic, key, `The block cannot be read: ${block.message}${place}`)
+      const affected = damage === undefined ? '' : `; this costs ${rangeText(damage)}`
+      yield problem('events', topic, key, `The block cannot be read: ${block.message}${affected}`)
       // After a damaged block, the next block sets the expected sequence.
       walk.lastSequence = -1
       continue

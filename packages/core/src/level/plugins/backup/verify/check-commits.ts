@@ -1,3 +1,8 @@
+/**
+ * The phase of `verify` for the `commits` sublevel, each of whose entries lists the blocks of one write. It first
+ * compares a checksum of the listed blocks with one of the stored blocks, and looks up single entries only if they
+ * differ.
+ */
 import type { VerifyStep } from '../../../../contract/api/upkeep-api.js'
 import { decodeCommit } from '../../../format/commit-record.js'
 import { appendId, trailingId } from '../../../store/keyspace.js'

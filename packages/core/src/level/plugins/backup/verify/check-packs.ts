@@ -8,7 +8,7 @@ import type { Store } from '../../../store/store.js'
 import { decoded } from '../../../store/stored-entry.js'
 import { type VerifyReads, problem } from './verify-reads.js'
 
-/** Checks that each pack has exactly the blocks of its commits. */
+/** A *pack* is a second copy of the blocks of consecutive commits. This checks that each has exactly those blocks. */
 export async function* checkPacks(store: Store, reads: VerifyReads): AsyncGenerator<VerifyStep> {
   for await (const [key, value] of reads.entries(keysFrom(store, 'pack:', 0n))) {
     const span = spanOfKey(key)

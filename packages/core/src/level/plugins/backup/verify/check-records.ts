@@ -56,7 +56,7 @@ export async function* checkRecords(reads: VerifyReads): AsyncGenerator<VerifySt
   })
 }
 
-/** Without its second entry, a scheduled event would never become due. */
+/** A scheduled event has a second entry, by its time. Without that, it would never become due. */
 async function checkDue(
   reads: VerifyReads,
   key: Uint8Array,
@@ -66,6 +66,8 @@ async function checkDue(
   const name = nameOfKey(reads, key)
   const position = storedPosition(name, record)
   if (position !== undefined && (await reads.get(dueKey(reads, position))) !== undefined) return []
-  const { topic, key: own } = partsOfName(name)
-  return [problem('meta', topic, key, `The scheduled event '${own}' lacks the entry of its time`)]
+  const { topic, key: eventKey } = partsOfName(name)
+  return [
+    problem('meta', topic, key, `The scheduled event '${eventKey}' lacks the entry of its time`),
+  ]
 }

@@ -1,7 +1,8 @@
 /**
  * Checks that queries and readers of several topics find every event: the label index has its type and its
  * tags, and the commit of a merged block has its id. Both may name more, because trims and redactions
- * leave them as they are. So sums do not help, and this check reads the blocks in the order of the log.
+ * leave them as they are. So checksums cannot compare them with the blocks, and this check reads the blocks in the
+ * order of the log.
  */
 import type { VerifyStep } from '../../../../contract/api/upkeep-api.js'
 import type { Block } from '../../../../contract/format/block.js'
@@ -37,7 +38,7 @@ export async function* checkSearches(reads: VerifyReads): AsyncGenerator<VerifyS
       const block = blockAt(name.topic, key, values[at])
       // The check of the blocks reports those that cannot be read.
       if (block instanceof Error) continue
-      if (!isPlaced(block, listed)) {
+      if (!hasCorrectIds(block, listed)) {
         const message = `The commit has wrong ids for block ${name.lastId}`
         yield problem('commits', name.topic, commit.key, message)
       }
@@ -77,7 +78,7 @@ async function* listedBlocks(reads: VerifyReads): AsyncGenerator<ListedBlock[] |
   yield listed
 }
 
-function isPlaced(block: Block, { name: { merged }, commit }: ListedBlock): boolean {
+function hasCorrectIds(block: Block, { name: { merged }, commit }: ListedBlock): boolean {
   if (block.firstId <= commit.afterId) return false
   if (merged === undefined) return !block.isMerged
   if (merged.firstId > block.firstId) return false

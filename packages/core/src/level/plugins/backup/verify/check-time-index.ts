@@ -10,7 +10,7 @@ import { decoded } from '../../../store/stored-entry.js'
 
 /**
  * Checks that the time index has an entry for each interval with events, and no others. `intervals`
- * is the sum of the intervals that the blocks form, without trimmed ones.
+ * is the checksum of the intervals that the blocks form, without trimmed ones.
  */
 export async function* checkTimeIndex(
   reads: VerifyReads,

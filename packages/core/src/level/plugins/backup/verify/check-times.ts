@@ -1,6 +1,11 @@
 /**
  * Checks the `times` sublevel: each record by itself, and all of them against the events that are out of order. The
  * blocks and the records have these in different orders, so the check compares sums, as that of the time index does.
+ *
+ * The sublevel indexes the events whose times differ from their ids. Each such event is on several *lists*: those of
+ * the log, its topic, its type and its tags. A commit writes an unsorted *note* of them. A *section* replaces many
+ * notes, and has its entries in sorted *pages*, with a *directory* as page 0. The *totals* correct the counts of
+ * histograms.
  */
 import type { VerifyStep } from '../../../../contract/api/upkeep-api.js'
 import type { Block } from '../../../../contract/format/block.js'

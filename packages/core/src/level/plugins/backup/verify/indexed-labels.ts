@@ -1,4 +1,8 @@
-/** What the stored label index says, for a check that follows the order of the log. */
+/**
+ * What the stored label index says, for a check that follows the order of the log. The index maps the hash of each
+ * *label*, a type or a tag, to the blocks that have it. A *section* is that index for a range of ids, split into
+ * *parts* by the hash. The latest commits are in no section yet, and have an entry each.
+ */
 import { endOfHash } from '../../../../contract/format/label-hash.js'
 import { partOf } from '../../../labels/label-parts.js'
 import {

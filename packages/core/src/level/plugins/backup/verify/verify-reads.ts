@@ -32,7 +32,7 @@ export class VerifyReads {
   readonly #store: Store
   readonly #signal: AbortSignalLike | undefined
   readonly #snapshot: ReturnType<Store['snapshot']>
-  #known: { topic: string; record: Promise<TopicRecord | undefined> } | undefined
+  #lastRecord: { topic: string; record: Promise<TopicRecord | undefined> } | undefined
   #checked = 0
   #hasWrites = false
   readonly #onWrite = (): void => void (this.#hasWrites = true)
@@ -107,8 +107,9 @@ export class VerifyReads {
    */
   record(topic: string): Promise<TopicRecord | undefined> {
     if (this.#snapshot === undefined) return this.#readRecord(topic)
-    if (this.#known?.topic !== topic) this.#known = { topic, record: this.#readRecord(topic) }
-    return this.#known.record
+    if (this.#lastRecord?.topic !== topic)
+      this.#lastRecord = { topic, record: this.#readRecord(topic) }
+    return this.#lastRecord.record
   }
 
   async #readRecord(topic: string): Promise<TopicRecord | undefined> {

@@ -5,7 +5,7 @@
  * The consumer with the new topics is the *heir*, and the earlier cursors are its *sources*. The heir waits until their
  * workers have stopped, stores what they have finished, takes their replayed dead letters, and deletes each source
  * whose topics it covers. The cursors of workflows and projections take no part. That includes a *router*, the consumer
- * that passes events on to a workflow journal.
+ * that wakes the workflows which wait for events.
  */
 import { type CursorTopics, areAmong } from '../../../../contract/arguments/cursor-topics.js'
 import type { CheckedQuery } from '../../../../contract/arguments/event-query.js'

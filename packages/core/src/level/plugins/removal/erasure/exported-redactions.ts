@@ -15,7 +15,11 @@ import type { StoreEntry } from '../../../store/store-scan.js'
 import type { TrimContext } from '../trim-context.js'
 import { redactStored } from './redact-block.js'
 
-/** The redacted events of a note that an export up to `afterId` may have with their content; undefined if it is newer. */
+/**
+ * A redaction stores a *note* for each block that it rewrites. This returns the redacted events of such a note that an
+ * export up to `afterId` may still have with their content. It returns undefined if the redaction is older than that
+ * export.
+ */
 export async function redactedSince(
   store: Store,
   note: StoreEntry,

@@ -1,6 +1,7 @@
 /**
- * Finds the dead letters of one topic among those of others. The store knows only which topics have them, and an earlier
- * release would not keep a stored index up to date. So the first deletion reads such a topic, and later ones read only its new events.
+ * An index in memory, by which the deletion of a topic finds the dead letters of its events among those of other
+ * topics. The store knows only which topics have them, and an earlier release would not keep a stored index up to date.
+ * So the first deletion reads such a topic, and later ones read only its new events.
  */
 import { type CheckedSelector, checkSelector } from '../../../../contract/arguments/position.js'
 import { originsOf } from '../../../../contract/format/dead-letter-origin.js'
@@ -16,7 +17,7 @@ interface Context {
 }
 
 /** What the index knows of a topic with dead letters. */
-interface Known {
+interface TopicIndex {
   /** The topic's `createdId` and trimmed id when its index began. */
   readonly createdId: bigint | undefined
   readonly trimmedId: bigint
@@ -35,7 +36,7 @@ export interface FoundLetters {
 export class LetterIndex {
   readonly #countMax: number
   readonly #searches = new Serial()
-  readonly #known = new Map<string, Known>()
+  readonly #indexes = new Map<string, TopicIndex>()
 
   constructor(countMax: number = indexedLettersMax) {
     this.#countMax = countMax
@@ -50,64 +51,64 @@ export class LetterIndex {
   ): Promise<FoundLetters> {
     return this.#searches.run(async () => {
       const state = await context.states.load(letterTopic)
-      const known = this.#knownOf(state)
+      const index = this.#indexOf(state)
       const isComplete =
-        known.throughId >= state.lastId || (await this.#extend(context, letterTopic, known))
+        index.throughId >= state.lastId || (await this.#extend(context, letterTopic, index))
       const goneId = later(afterId, state.trimmed.id)
-      const ids = known.ids.get(topic)?.filter((id) => id > goneId) ?? []
+      const ids = index.ids.get(topic)?.filter((id) => id > goneId) ?? []
       if (isComplete) return { ids }
       return {
         ids,
-        rest: context.read(checkSelector(letterTopic), undefined, later(afterId, known.throughId)),
+        rest: context.read(checkSelector(letterTopic), undefined, later(afterId, index.throughId)),
       }
     })
   }
 
-  #knownOf({ topic, record, trimmed }: TopicState): Known {
+  #indexOf({ topic, record, trimmed }: TopicState): TopicIndex {
     const createdId = record?.createdId
-    let known = this.#known.get(topic)
+    let index = this.#indexes.get(topic)
     if (this.#room() <= 0) {
       // Other topics, and trimmed dead letters, must not keep this topic out for ever.
-      this.#known.clear()
-      if (known?.trimmedId !== trimmed.id) known = undefined
+      this.#indexes.clear()
+      if (index?.trimmedId !== trimmed.id) index = undefined
     }
-    if (known === undefined || known.createdId !== createdId)
-      known = { createdId, trimmedId: trimmed.id, ids: new Map(), count: 0, throughId: 0n }
-    this.#known.set(topic, known)
-    return known
+    if (index === undefined || index.createdId !== createdId)
+      index = { createdId, trimmedId: trimmed.id, ids: new Map(), count: 0, throughId: 0n }
+    this.#indexes.set(topic, index)
+    return index
   }
 
   /** Resolves with false unless it reaches the end of the topic. */
-  async #extend({ read }: Context, letterTopic: string, known: Known): Promise<boolean> {
-    const countMax = known.count + this.#room()
-    const { throughId } = known
+  async #extend({ read }: Context, letterTopic: string, index: TopicIndex): Promise<boolean> {
+    const countMax = index.count + this.#room()
+    const { throughId } = index
     try {
       for await (const ranges of read(checkSelector(letterTopic), undefined, throughId).blocks()) {
         for (const event of ranges.flatMap((range) => range.events())) {
-          if (known.count >= countMax) return false
+          if (index.count >= countMax) return false
           for (const { topic } of originsOf(event)) {
-            const ids = known.ids.get(topic)
-            if (ids === undefined) known.ids.set(topic, [event.id])
+            const ids = index.ids.get(topic)
+            if (ids === undefined) index.ids.set(topic, [event.id])
             else ids.push(event.id)
-            known.count++
+            index.count++
           }
-          known.throughId = event.id
+          index.throughId = event.id
         }
       }
       return true
     } catch (error) {
       // The reader has passed the damage, and each deletion must report it.
-      this.#known.delete(letterTopic)
-      known.throughId = throughId
+      this.#indexes.delete(letterTopic)
+      index.throughId = throughId
       if (isGoetheError(error, 'GOETHE_CORRUPT')) return false
       throw error
     }
   }
 
-  /** A topic counts as a dead letter too, so that the number of topics has a limit. */
+  /** How many more ids fit. Each topic counts as one too, so that the number of topics has a limit. */
   #room(): number {
     let room = this.#countMax
-    for (const { count } of this.#known.values()) room -= count + 1
+    for (const { count } of this.#indexes.values()) room -= count + 1
     return room
   }
 }

@@ -31,15 +31,15 @@ import { RedactedTags } from '../../../../contract/removal/redacted-tags.js'
 
 export interface RedactContext extends SearchContext {
   letterIndex: LetterIndex
-  /** See `ProjectionReports.eraseMessages`. */
+  /** Erases the error messages that projections of these topics have reported, because they may quote events. */
   eraseMessages(topics: CheckedSelector): Promise<void>
-  /** See `ValueStarts.erase`. */
+  /** Deletes the stored rates of `limitEach` for these tags, because their hashes could confirm a guess. */
   eraseStarts(tags: Iterable<string>): Promise<void>
-  /** See `ValueStarts.eraseOf`. */
+  /** Does the same for all values of these consumers. */
   eraseStartsOf(names: readonly string[]): Promise<void>
-  /** See `ConsumerGroups.redact`. */
+  /** Redacts the events that consumers have in memory: all consumers, or those that read one of these topics. */
   redactInMemory(redact: Redactor, topics?: readonly string[]): void
-  /** See `ConsumerGroups.untag`. */
+  /** Takes redacted jobs out of the orders of the tags that they have lost. `keptTags` has the other tags by id. */
   untagJobs(redact: Redactor, keptTags: ReadonlyMap<bigint, readonly string[]>): void
 }
 
@@ -52,7 +52,7 @@ export async function redactEvents(
   const checked = checkRedact(topics, options)
   const { query, period, dryRun } = checked
   if (options.keepTags === undefined) await checkOtherTags(context, topics, checked)
-  // These come first: one that the log appends meanwhile is then among the stored events.
+  // Scheduled events come first: one that the log appends meanwhile is then among the stored events.
   // They have no time yet, so a period leaves them alone.
   const mayWait = context.format.has('schedules') && query !== undefined && period === undefined
   let count = mayWait ? await redactWaiting(context, topics, query, dryRun) : 0

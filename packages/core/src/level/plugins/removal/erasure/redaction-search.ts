@@ -47,7 +47,7 @@ export async function* eventsToRedact(
     lastId = events.at(-1)?.id ?? lastId
     yield events.filter(isOther)
   }
-  // A period ends at damage, so a plain read takes the rest.
+  // The read of a period ends at damage, so a plain read takes the rest.
   if (damage !== undefined) {
     for await (const events of noting(
       context.read(withLetters(checkSelector(topics)), undefined, lastId),

@@ -1,4 +1,8 @@
-/** Replaces stored blocks by ones with less content, many in one write. The same batch stores a pending erasure of the old ones. */
+/**
+ * Replaces stored blocks by ones with less content, for redactions and for the erasure of trimmed events. A *step* is
+ * one atomic write with many such blocks. It also stores a pending erasure, which later removes the old blocks from the
+ * files.
+ */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import type { Block } from '../../../../contract/format/block.js'
 import { encodeEvents } from '../../../../contract/format/block-parts.js'
@@ -58,7 +62,7 @@ interface Replacement {
 export class RewriteStep {
   readonly #context: TrimContext
   readonly #replacements: Replacement[] = []
-  /** The bytes that events out of order lose. */
+  /** The changes to the totals for histograms, which count the bytes of the events that are out of order. */
   #totals: TotalChanges | undefined
   #bytes = 0
 
@@ -100,7 +104,7 @@ export class RewriteStep {
         ...(await this.#operations()),
         ...totals,
         ...withoutPacks,
-        ...erasures.oblige(spans),
+        ...erasures.operationsToErase(spans),
       ],
       () => (replacements.some(({ isRedaction }) => isRedaction) ? 'edit' : undefined),
     )

@@ -1,4 +1,7 @@
-/** Begins the erasure of trimmed events: for `waitForErasure`, and once a day. */
+/**
+ * A trim only deletes entries, so its events can stay in the files. This class begins their erasure: for
+ * `waitForErasure`, and once a day.
+ */
 import { isGoetheError } from '../../../../contract/errors.js'
 import { isSameDay } from '../../../../contract/removal/unmoved-holds.js'
 import { beyondAllIds } from '../../../../contract/arguments/position.js'

@@ -47,7 +47,7 @@ export async function eraseTrimmedRemains(
     })
     if (spans.length === 0) return
     await committer.change(async () => [
-      ...erasures.oblige(spans.splice(0), atId),
+      ...erasures.operationsToErase(spans.splice(0), atId),
       redactionNote(store, context.lastId(), noEvents, new Uint8Array(0)),
     ])
   }

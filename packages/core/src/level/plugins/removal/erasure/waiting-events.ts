@@ -24,7 +24,8 @@ export async function redactWaiting(
     const record = decoded(() => decodeWaiting(bytes))
     return record instanceof Error || isMatch(query, record.attributes)
   }
-  if (!dryRun) return removeWaiting(context, nameStart, matches, () => oblige(context, nameStart))
+  if (!dryRun)
+    return removeWaiting(context, nameStart, matches, () => erasureOf(context, nameStart))
   let count = 0
   for await (const keys of findWaiting(context.store, nameStart, matches)) count += keys.length
   return count
@@ -35,7 +36,7 @@ export async function eraseFormerWaiting(
   context: TrimContext,
   topics: TopicSelector,
 ): Promise<void> {
-  await context.committer.change(async () => oblige(context, nameStartOf(checkSelector(topics))))
+  await context.committer.change(async () => erasureOf(context, nameStartOf(checkSelector(topics))))
 }
 
 export async function hasWaiting(
@@ -51,9 +52,9 @@ export async function removeWaitingOf(context: TrimContext, topic: string): Prom
   if (!(await hasWaiting(context, topic))) return
   const nameStart = waitingName(topic, '')
   const all = (): boolean => true
-  await removeWaiting(context, nameStart, all, () => oblige(context, nameStart))
+  await removeWaiting(context, nameStart, all, () => erasureOf(context, nameStart))
 }
 
-function oblige({ erasures }: TrimContext, nameStart: string): StoreOperation[] {
-  return erasures.oblige([waitingSpan(nameStart)])
+function erasureOf({ erasures }: TrimContext, nameStart: string): StoreOperation[] {
+  return erasures.operationsToErase([waitingSpan(nameStart)])
 }

@@ -1,4 +1,7 @@
-/** Earlier versions did not note where they put dead letters. A log that one of them has created is searched once. */
+/**
+ * The log stores a *note* for each topic that has dead letters of another, so that a deletion finds them. Earlier
+ * versions wrote no notes, so this file searches a log that one of them has created, once.
+ */
 import { Block } from '../../../../contract/format/block.js'
 import { idBytes } from '../../../../contract/format/record.js'
 import { letterNotes } from '../../../store/erasure-records.js'

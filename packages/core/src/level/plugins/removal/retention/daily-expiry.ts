@@ -1,4 +1,8 @@
-/** Redacts the expired events that no trim can reach; see expired-events.ts. */
+/**
+ * Once a day, redacts the events that exceed the age of their retention, but lie behind younger ones, so that no trim
+ * can remove them. Only a topic whose times are out of order has such events. The rules are in the contract's
+ * `expired-events.ts`, and this class applies them to each topic of this engine.
+ */
 import type { Retention } from '../../../../contract/api/topic-api.js'
 import type { ExpiryProgress } from '../../../../contract/format/expiry-progress.js'
 import { encodeTopicRecord } from '../../../../contract/format/topic-record.js'
@@ -17,7 +21,7 @@ import { dropPrevented } from '../trim/prevented-events.js'
 export class DailyExpiry {
   readonly #context: TrimContext
   readonly #time: RetentionTime
-  /** When this process has last come through all topics. */
+  /** When this process has last finished all topics. */
   #doneAt: bigint | undefined
   /** The topics that have got an age since their last visit. They do not wait for the next day. */
   readonly #changed = new Set<string>()

@@ -1,4 +1,8 @@
-/** Enforces retention periodically: trims the oldest events that exceed a limit. */
+/**
+ * Enforces retention periodically: trims the oldest events that exceed a limit. A *run* is one pass over all topics
+ * with a retention, and a *visit* is its work on one topic. Ages count in the *retention time*, which stays behind the
+ * wall clock while the log does not trust that clock.
+ */
 import type { Retention, TrimResult } from '../../../../contract/api/topic-api.js'
 import { type Clock, elapsedMsOf } from '../../../../contract/clock.js'
 import { expiryRunMs } from '../../../../contract/tuning.js'
@@ -59,8 +63,9 @@ interface RetentionContext extends RemovalContext {
 
 /** What the last run has found in a topic. */
 interface Visit {
-  /** True if it had nothing to remove. The next runs leave it out, until its young event is old. */
+  /** True if the topic was within its retention. The next runs leave it out, until `young` is too old. */
   isWithin: boolean
+  /** The topic's first event, if the retention has an age that this event has not reached. */
   young?: RetainedEvent | undefined
 }
 
@@ -83,7 +88,7 @@ export class RetentionSchedule {
   #letterTopics: Promise<ReadonlySet<string>> | undefined
   /** The default dead-letter topics whose first letter may have lost its original. Only these get a visit. */
   readonly #dueLetters = new Set<string>()
-  #hasLooked = false
+  #hasLoadedTopics = false
   #hasRun = false
   /** The calls of `enforce` in flight. */
   #enforcing = 0
@@ -147,9 +152,9 @@ export class RetentionSchedule {
   /** Call this after a deletion. The program may have set a new retention since its write. */
   async noteDeletion(topic: string): Promise<void> {
     const { states, earlyRetentions } = this.#context
-    const wasKnown = this.#topics.delete(topic)
+    const hadRetention = this.#topics.delete(topic)
     this.#visits.delete(topic)
-    if (!wasKnown) return
+    if (!hadRetention) return
     if (earlyRetentions.byTopic.has(topic) || (await states.load(topic)).record?.retention)
       this.#topics.add(topic)
   }
@@ -181,7 +186,7 @@ export class RetentionSchedule {
     } finally {
       this.#topics.clear()
       this.#visits.clear()
-      this.#hasLooked = false
+      this.#hasLoadedTopics = false
       if (this.#job.isPlanned) this.start()
     }
   }
@@ -240,7 +245,7 @@ export class RetentionSchedule {
     if (this.#isInterrupted) return
     this.#hasRun = true
     this.#letterTopics = undefined
-    if (!this.#hasLooked) await this.#find()
+    if (!this.#hasLoadedTopics) await this.#loadTopics()
     this.#time.arrived(this.#context.lastId())
     const isHeld = await this.#visitAll(effect).finally(() => this.#visitLetters(effect))
     if (this.#isInterrupted) return
@@ -279,7 +284,7 @@ export class RetentionSchedule {
     const visitNext = async (): Promise<void> => {
       for (const topic of topics) {
         if (this.#isInterrupted) return
-        if (this.#isWithin(topic)) continue
+        if (this.#isWithinRetention(topic)) continue
         if (await this.#visit(topic, effect).catch((error: unknown) => void errors.push(error)))
           isHeld = true
       }
@@ -363,7 +368,7 @@ export class RetentionSchedule {
     await this.#on.longHeld(topic, now)
   }
 
-  #isWithin(topic: string): boolean {
+  #isWithinRetention(topic: string): boolean {
     const visit = this.#visits.get(topic)
     if (visit?.isWithin !== true) return false
     const [{ young }, time] = [visit, this.#time]
@@ -384,7 +389,7 @@ export class RetentionSchedule {
     upgradeDay.noteStored()
   }
 
-  async #find(): Promise<void> {
+  async #loadTopics(): Promise<void> {
     for (const topic of this.#context.earlyRetentions.byTopic.keys()) this.#topics.add(topic)
     const { topics } = this.#context.store.keyspaces
     for await (const [key, value] of this.#context.store.scan(topics.range())) {
@@ -394,6 +399,6 @@ export class RetentionSchedule {
       if (retention !== null) this.#topics.add(topic)
       if (isLetterTopic(topic)) this.#dueLetters.add(topic)
     }
-    this.#hasLooked = true
+    this.#hasLoadedTopics = true
   }
 }

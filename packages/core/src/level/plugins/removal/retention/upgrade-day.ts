@@ -1,4 +1,8 @@
-/** The day for which late events stay once release 0.14 has last changed the log; see expired-backfills.ts. */
+/**
+ * Release 0.14 counted the age of a late event from its arrival, and later releases count it from the event's own time.
+ * So that an upgrade removes nothing by surprise, late events stay for a day after the first opening that follows a
+ * change by release 0.14. This class notes when that day begins, and warns of the topics that will lose events.
+ */
 import type { ReadOptions } from '../../../../contract/api/read-api.js'
 import { warnOfBackfill } from '../../../../contract/removal/expired-backfills.js'
 import type { RetentionTime } from '../../../../contract/removal/retention-time.js'
@@ -29,14 +33,17 @@ export class UpgradeDay {
     this.#context = context
   }
 
-  /** Call it at the opening. `spanName` is that of the last span, if release 0.14 has written it. */
+  /**
+   * Call it at the opening. The log's history has a *span* for each opening that changed it. `spanName` names the last
+   * one, if release 0.14 has written it.
+   */
   begin(spanName: string | undefined): void {
     const stored = this.#stored
     if (stored !== undefined && (spanName === undefined || spanName === stored.spanName)) return
     this.#unstored = { at: this.#time.noteUpgrade(), spanName: spanName ?? '' }
   }
 
-  /** Store the start of a day that has begun at this opening. */
+  /** The operations that store the start of a day that has begun at this opening. */
   operations(): StoreOperation[] {
     return this.#unstored ? [upgradeOperation(this.#context.store, this.#unstored)] : []
   }

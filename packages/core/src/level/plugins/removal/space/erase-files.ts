@@ -39,7 +39,10 @@ export async function eraseFiles(
   return true
 }
 
-/** A store with segments waits for all earlier reads, also for those of which the log does not know. */
+/**
+ * Erases the *segments*, the files in which a directory store keeps large values outside LevelDB. Such a store waits
+ * for all earlier reads, also for those of which the log does not know.
+ */
 async function eraseSegments({ compaction, endReads, insists }: FileErasure): Promise<boolean> {
   await endReads()
   // Readers may have opened new scans meanwhile.

@@ -105,7 +105,7 @@ export class Erasures {
   }
 
   /** Returns the operations that store a pending erasure. */
-  oblige(spans: readonly EventSpan[], atId = this.#context.lastId()): StoreOperation[] {
+  operationsToErase(spans: readonly EventSpan[], atId = this.#context.lastId()): StoreOperation[] {
     return erasureOperations(this.#context.store, spans, atId)
   }
 

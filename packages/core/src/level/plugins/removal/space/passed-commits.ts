@@ -1,7 +1,7 @@
 /**
- * Finds deleted commits that slow down short reads of several topics. An iterator passes each of them until a compaction drops
- * it, and a quiet LevelDB starts none. Reads report the range that they have crossed, so this also finds what an earlier process
- * has left, and costs nothing if no read meets the deleted commits.
+ * Finds the tombstones of deleted commits that slow down short reads of several topics. An iterator steps over each of
+ * them until a compaction drops it, and a quiet LevelDB starts none. Reads report the range that they have crossed, so
+ * this also finds what an earlier process has left, and costs nothing if no read meets the deleted commits.
  */
 import { compareBytes } from '../../../store/keyspace.js'
 import type { EmptyRange, RemovedEvents } from '../../../store/removed-events.js'

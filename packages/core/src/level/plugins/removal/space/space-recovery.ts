@@ -1,6 +1,10 @@
 /**
  * Frees the disk space of removed events in the background, once they take enough space.
  * It compacts one part after the other, with pauses.
+ *
+ * LevelDB keeps deleted entries for as long as an iterator has a snapshot from before their deletion. So the log
+ * *renews* the scans of waiting readers around a compaction: they replace their iterators. A scan that still needs
+ * removed events keeps its *old* snapshot, and the compacted range is rewritten once that is gone.
  */
 import { elapsedMsOf } from '../../../../contract/clock.js'
 import { isGoetheError } from '../../../../contract/errors.js'
@@ -127,7 +131,7 @@ export class SpaceRecovery {
     if (closesFiles) await rest
   }
 
-  /** Compacts the deleted commits that short reads pass. */
+  /** Compacts the deleted commits that short reads step over. */
   #watchReads(compaction: StoreCompaction): void {
     const passed = new PassedCommits(this.#store, this.#removed)
     const job: BackgroundJob = this.#newJob(async () => {
@@ -159,7 +163,9 @@ export class SpaceRecovery {
 
   /** Only one of these jobs compacts at a time. */
   #newJob(work: () => Promise<void>): BackgroundJob {
-    const job = new BackgroundJob(this.#context, () => this.#serial.run(work).catch(throwAsOwn))
+    const job = new BackgroundJob(this.#context, () =>
+      this.#serial.run(work).catch(throwAsGoetheError),
+    )
     this.#jobs.push(job)
     return job
   }
@@ -295,7 +301,7 @@ export class SpaceRecovery {
 }
 
 /** A compaction calls the database itself, so its errors are not translated yet. */
-function throwAsOwn(error: unknown): never {
+function throwAsGoetheError(error: unknown): never {
   if (isGoetheError(error)) throw error
   return throwReadError(error)
 }

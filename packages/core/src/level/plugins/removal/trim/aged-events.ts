@@ -1,4 +1,9 @@
-/** Finds the events at the start of a topic that exceed the age of its retention. */
+/**
+ * Finds the events at the start of a topic that exceed the age of its retention.
+ *
+ * An id is the time of arrival, so one bound of ids is enough while a topic is in order. A *late* event has an earlier
+ * time of its own, and can be too old although it has arrived after that bound.
+ */
 import { nanoseconds } from '../../../../contract/clock.js'
 import { isGoetheError } from '../../../../contract/errors.js'
 import { type RetainedEvent, isTooOld } from '../../../../contract/removal/age-bounds.js'

@@ -1,3 +1,7 @@
+/**
+ * Each entry of the `commits` sublevel lists the blocks that one write has stored, of any topics, and has their last id
+ * as its key. A trim that deletes blocks must take them out of these lists.
+ */
 import { encodeCommit, withoutBlocksOf } from '../../../format/commit-record.js'
 import { trailingId } from '../../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../../store/store.js'
@@ -12,12 +16,12 @@ import type { CommitKeys } from './commit-keys.js'
  */
 export async function withoutBlocks(
   store: Store,
-  known: CommitKeys,
+  hints: CommitKeys,
   blockIds: readonly bigint[],
   lastCommitId: bigint,
 ): Promise<StoreOperation[]> {
   const lastIds = blockIds.toSorted((one, other) => (one < other ? -1 : 1))
-  const guesses = await guessedCommits(store, known, lastIds)
+  const guesses = await guessedCommits(store, hints, lastIds)
   const search = new CommitSearch(store)
   const operations: StoreOperation[] = []
   try {
@@ -36,8 +40,8 @@ export async function withoutBlocks(
       at += gone.length
       const left = edit.left instanceof Error ? await leftOfDamaged(store, entry, gone) : edit.left
       if (left === bytes) continue
-      if (left === undefined) known.delete(id)
-      else known.add(id)
+      if (left === undefined) hints.delete(id)
+      else hints.add(id)
       if (left !== undefined) operations.push({ type: 'put', key, value: left })
       else if (id !== lastCommitId) operations.push({ type: 'del', key })
       else operations.push({ type: 'put', key, value: encodeCommit([]) })
@@ -54,7 +58,7 @@ interface CommitEdit {
   readonly gone: readonly bigint[]
   /** True if the commit lists the first of them. */
   readonly hasFirst: boolean
-  /** See `withoutBlocksOf`. */
+  /** The commit's value without those blocks. Undefined if none is left, and an error if the commit is damaged. */
   readonly left: Uint8Array | Error | undefined
 }
 
@@ -71,15 +75,15 @@ function editOf(entry: StoreEntry, lastIds: readonly bigint[], from: number): Co
 /** For each block, the commit that probably lists it. One read fetches all. */
 async function guessedCommits(
   store: Store,
-  known: CommitKeys,
+  hints: CommitKeys,
   lastIds: readonly bigint[],
 ): Promise<(StoreEntry | undefined)[]> {
-  const guesses = lastIds.map((id) => known.guess(id))
+  const guesses = lastIds.map((id) => hints.guess(id))
   const ids = [...new Set(guesses)].filter((id) => id !== undefined)
   const keys = ids.map((id) => store.keyspaces.commits.idKey(id))
   const entries = new Map<bigint | undefined, StoreEntry>()
   for (const [at, value] of (await store.getMany(keys)).entries()) {
-    if (value === undefined) known.delete(ids[at]!)
+    if (value === undefined) hints.delete(ids[at]!)
     else entries.set(ids[at], [keys[at]!, value])
   }
   // A guess serves only the first block before it, so that a wrong one is decoded once.

@@ -10,22 +10,22 @@ export class CommitKeys {
 
   /** The first known commit at or after the id of a block. */
   guess(blockId: bigint): bigint | undefined {
-    return this.#ids[this.#placeOf(blockId)]
+    return this.#ids[this.#indexOf(blockId)]
   }
 
   add(id: bigint): void {
-    const at = this.#placeOf(id)
+    const at = this.#indexOf(id)
     if (this.#ids[at] === id) return
     if (this.#ids.length < knownCommitsMax) this.#ids.splice(at, 0, id)
     else this.#ids.length = 0
   }
 
   delete(id: bigint): void {
-    const at = this.#placeOf(id)
+    const at = this.#indexOf(id)
     if (this.#ids[at] === id) this.#ids.splice(at, 1)
   }
 
-  #placeOf(id: bigint): number {
+  #indexOf(id: bigint): number {
     let [low, high] = [0, this.#ids.length]
     while (low < high) {
       const middle = (low + high) >>> 1

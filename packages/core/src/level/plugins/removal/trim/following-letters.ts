@@ -1,4 +1,9 @@
-/** Release 0.14 has copied the retention of a topic to its letters. Such a copy only says that they follow it, as the mark does. */
+/**
+ * Decides whether a dead-letter topic *follows* its *source*, the topic whose failed events it has. Its letters then
+ * expire with their originals, and not by a retention of their own. A special `count` in its retention, the *mark*,
+ * says so. Release 0.14 copied the source's retention to the dead-letter topic instead, and such a copy means the same
+ * as the mark.
+ */
 import type { Retention } from '../../../../contract/api/topic-api.js'
 import { isLetterTopic, sourceOf } from '../../../../contract/arguments/letter-names.js'
 import {
@@ -29,9 +34,9 @@ export async function markFollowingLetters(context: TrimContext, source: string)
 /** True for a topic in which only the expiry of letters removes events, whatever its retention says. */
 export async function isFollowing(context: TrimContext, topic: string): Promise<boolean> {
   if (!isLetterTopic(topic)) return false
-  const own = await retentionOf(context, topic)
-  if (own?.count !== undefined) return own.count === followingMark
-  return followsSource(own, await retentionOf(context, await findSource(context, topic)))
+  const retention = await retentionOf(context, topic)
+  if (retention?.count !== undefined) return retention.count === followingMark
+  return followsSource(retention, await retentionOf(context, await findSource(context, topic)))
 }
 
 /** True if `setRetention` gives dead letters the limits of their topic, so that they follow it. */
@@ -62,14 +67,17 @@ export async function followedLimits(
   return (limits.ageMs ?? limits.bytes) === undefined ? null : limits
 }
 
-/** The retention of a topic, or else that of the topic of which it is a part. */
+/** The retention of a topic. A dead-letter topic without one of its own has that of its source. */
 export async function limitsOf(context: TrimContext, topic: string): Promise<Retention> {
-  const own = await retentionOf(context, topic)
-  if (own !== null && own.count !== followingMark) return own
+  const retention = await retentionOf(context, topic)
+  if (retention !== null && retention.count !== followingMark) return retention
   return isLetterTopic(topic) ? await limitsOf(context, sourceOf(topic)) : {}
 }
 
-/** The name of the topic may have a hash for the end of its source's, so its first letter tells. */
+/**
+ * The name of a dead-letter topic may have a hash in place of the end of its source's name, so this asks its first dead
+ * letter.
+ */
 async function findSource(context: TrimContext, letters: string): Promise<string> {
   if ((await context.states.load(letters)).record === undefined) return sourceOf(letters)
   try {

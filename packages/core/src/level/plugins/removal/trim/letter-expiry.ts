@@ -1,11 +1,15 @@
 /**
- * Removes the dead letters at the start of a `TOPIC/dead-letters` that has no retention of its own. letter-expiry.sql does the same.
+ * Removes the dead letters at the start of a `TOPIC/dead-letters` that has no retention of its own. letter-expiry.sql
+ * does the same. A letter's *original* is the event that failed, and `TOPIC` is its *source*. A letter is *open* until
+ * it is retried, discarded or redacted, and then *finished*. The log marks a letter there with `isDefault`, unless a
+ * consumer of several topics has named that topic.
  *
  * No letter goes before its original. Then a finished one goes at once. An open one has the hold of its consumer, and
  * goes only for the age of its original or for the limit of bytes.
  *
- * An event without `isDefault`, such as a letter of release 0.14, goes only if `followsSource` holds, and only for its own age
- * or for the limit of bytes. The same applies to the letter of another topic. Every open letter has its hold.
+ * An event without `isDefault`, such as a letter of release 0.14, goes only if the retention of its topic says that it
+ * follows the source, and only for its own age or for the limit of bytes. The same applies to the letter of another
+ * topic. Every open letter has its hold.
  *
  * An imported letter has the id of another log in its origin. So any event that has arrived before it may be its original.
  */
@@ -53,7 +57,7 @@ export interface LetterExpiry extends LetterBounds {
   onWaiting(topic: string): void
 }
 
-/** It goes on with the dead letters of these letters. */
+/** Removes the expired letters of a dead-letter topic, and then goes on with the dead letters of these letters. */
 export async function expireLetters(
   context: RemovalContext,
   topic: string,
@@ -110,7 +114,7 @@ export async function findExpiredLetters(
     for await (const event of context.readUpToDamage(topic, undefined, 0n)) {
       const found = originOf(event)
       const origin = found && letterTopicOf(found.topic) === topic ? found : undefined
-      // The name of the topic may have a hash for the end of its source's.
+      // The letter names the source, because the name of its topic may have a hash in place of the end of that name.
       source ??= await describeSource(context, origin?.topic ?? sourceOf(topic), topic, planned)
       const isFollowed = willFollow === true || source.isFollowed
       if (record?.retention && !isFollowed) break
@@ -121,20 +125,20 @@ export async function findExpiredLetters(
       bytesLeft -= Math.max(event.payload.length, 1)
       const isBeyondBytes = time !== undefined && bytesLeft >= (source.limits.bytes ?? Infinity)
       // A deletion redacts its letters. Other letters without an original have come through an import.
-      const isPart =
+      const goesWithSource =
         origin?.isDefault === true || (origin && isDeleted && isRedacted(event.attributes))
       // A trim of the source removes only letters.
-      const mayGo = isPart || (isFollowed && (origin ?? time) !== undefined)
+      const mayGo = goesWithSource || (isFollowed && (origin ?? time) !== undefined)
       const isExpired =
         isBeyondBytes ||
-        (isPart && !isDeleted
+        (goesWithSource && !isDeleted
           ? isOld(id, originMsOf(origin!))
           : isOld(event.id, carriedMs(event.attributes)))
       const isYoung = !isBeyondBytes && originalId > holdBoundId
       const goes =
         found && isOpen(event)
           ? isExpired && !(await isHeld(cursors, found, isYoung))
-          : isExpired || isPart
+          : isExpired || goesWithSource
       if (!mayGo || !goes) return { throughId, isWaiting: true }
       throughId = event.id
     }

@@ -1,6 +1,7 @@
 /**
- * Finds the cursors that lose an event. A topic may have a cursor for each user, with a query for that user's tag. So an
- * event is tested only for the cursors of its tags, and for those that need no tag.
+ * Finds the cursors that lose an event to a trim before they have handled it. A topic may have a cursor for each user,
+ * with a query for that user's tag. So an event is tested only for the cursors of its tags, and for those that need no
+ * tag.
  */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import { type HashedQuery, hashedLabels } from '../../../../contract/cursor/hashed-query.js'

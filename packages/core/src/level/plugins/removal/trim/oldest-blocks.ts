@@ -4,7 +4,7 @@
  * Nobody knows beforehand how many blocks the trim needs. Each read has a fixed cost, and each block behind the trim's
  * end is read in vain. So the first read is small, and each later one multiplies the number of blocks read so far: a
  * long trim needs few reads, and a short one wastes little. The first two reads fetch 2 and 14 blocks by their keys,
- * which the event index names. An iterator reads the rest, or all of them if that index cannot help.
+ * which the directory store's event index names. An iterator reads the rest, or all of them if that index cannot help.
  */
 import { indexedBlocks } from '../../../read/indexed-blocks.js'
 import type { TopicState } from '../../../state/topic-state.js'

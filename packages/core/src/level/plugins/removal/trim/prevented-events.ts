@@ -1,6 +1,7 @@
 /**
- * The `unless` of a scheduled event would not find an event that a trim or a deletion has removed. So the log first drops
- * the scheduled events whose condition finds one of those. It would skip each of their occurrences anyway.
+ * The log skips a scheduled event if its condition `unless` finds a matching event. The condition would not find an
+ * event that a trim or a deletion has removed. So the log first drops the scheduled events whose condition finds one of
+ * those. It would skip each of their occurrences anyway.
  *
  * A program may delete a topic in order to resume a recurring event, so a plain deletion keeps those. The deletions of
  * `expireTopics` have conditions.
@@ -38,17 +39,17 @@ export async function dropPrevented(
 ): Promise<void> {
   const { store, format, conditions } = context
   if (!format.has('schedules')) return
-  const askingTopics = await conditions.topicsAsking(topic)
-  if (askingTopics.size === 0 || !(await hasEventThrough(context, topic, throughId))) return
-  for (const asking of askingTopics) {
+  const scheduledTopics = await conditions.topicsWithConditionOn(topic)
+  if (scheduledTopics.size === 0 || !(await hasEventThrough(context, topic, throughId))) return
+  for (const scheduledTopic of scheduledTopics) {
     for await (const entries of store
-      .scan(waitingRange(store, waitingName(asking, '')))
+      .scan(waitingRange(store, waitingName(scheduledTopic, '')))
       .batches()) {
       const prevented: StoreEntry[] = []
       for (const entry of entries) {
         const record = decoded(() => decodeWaiting(entry[1]))
         if (record instanceof Error || (keepsRecurring && record.recurrence)) continue
-        const condition = conditionOf(asking, record)
+        const condition = conditionOf(scheduledTopic, record)
         if (condition === undefined || condition.after >= throughId) continue
         if (!selects(topicsArgument(condition.selector), topic)) continue
         const inTopic: CheckedConflict = { ...condition, selector: checkReadTopics(topic) }

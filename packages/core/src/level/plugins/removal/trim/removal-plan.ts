@@ -1,4 +1,7 @@
-/** Finds where a trim or a retention would end, and changes nothing. */
+/**
+ * Finds where a trim or a retention would end, for a preview, and changes nothing. In a plan, `dueId` is the end that
+ * the limits ask for, and `throughId` is the end that holds and idempotency keys allow.
+ */
 import type { Retention } from '../../../../contract/api/topic-api.js'
 import { nearestTime } from '../../../../contract/arguments/time-range.js'
 import { nanosecondsPerMs } from '../../../../contract/clock.js'
@@ -112,10 +115,10 @@ async function lastOldAfter(
   before: bigint,
   lastId: bigint,
 ): Promise<bigint> {
-  const young = placeOfTime(before)
+  const firstYoung = placeOfTime(before)
   let oldId = afterId
   for await (const event of context.readUpToDamage(topic, undefined, afterId)) {
-    if (event.id > lastId || placeOf(event) >= young) break
+    if (event.id > lastId || placeOf(event) >= firstYoung) break
     oldId = event.id
   }
   return oldId

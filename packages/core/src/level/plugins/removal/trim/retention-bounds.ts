@@ -20,7 +20,7 @@ interface BeyondRetention extends BeyondAge {
   throughId: bigint | undefined
   /** Events up to this id exceed the limit `bytes`. */
   byBytes?: bigint
-  /** If this is set, the result is incomplete. Let other rewrites have their turn, and call again with it. */
+  /** If this is set, the result is incomplete. Let other rewrites of stored blocks run, and call again with it. */
   unfinished?: ByteSearch | undefined
 }
 
@@ -83,7 +83,7 @@ export function keptBounds(
 
 /**
  * Reads only the blocks that will be trimmed: from the start of the topic until the rest is small
- * enough. If another rewrite has changed the topic since an earlier part, the search begins again and
+ * enough. If another rewrite has changed the topic since an earlier call, the search begins again and
  * then goes to its end.
  */
 async function beyondBytes(
@@ -105,7 +105,7 @@ async function beyondBytes(
     turn.blocksLeft--
     if (trailingId(key) <= through) continue
     for (const { lastId, payloadBytes } of await partsAt(context, state, key, value)) {
-      // A merge may have joined this block with one that an earlier part has counted.
+      // A merge may have joined this block with one that an earlier call has counted.
       if (lastId <= through) continue
       excess -= payloadBytes
       if (excess < 0) return through

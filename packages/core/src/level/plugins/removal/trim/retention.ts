@@ -1,4 +1,7 @@
-/** Stores the retention of a topic. */
+/**
+ * Stores the retention of a topic: in the topic's record, or among the `earlyRetentions` while the topic has no events
+ * and therefore no record.
+ */
 import type { Retention } from '../../../../contract/api/topic-api.js'
 import { encodeTopicRecord, isSameRetention } from '../../../../contract/format/topic-record.js'
 import type { TrimContext } from '../trim-context.js'

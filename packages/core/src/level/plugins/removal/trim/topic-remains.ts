@@ -1,4 +1,7 @@
-/** Finds the entries that the last step of a deletion removes beside the events. */
+/**
+ * The last step of a topic's deletion removes more than events: the topic's record, time index, cursors, producers,
+ * scheduled events and notes of redactions and dead letters. This class finds those entries.
+ */
 import { hasScheduledEvents, isHeldTopic } from '../../../../contract/removal/delete-conditions.js'
 import { waitingName } from '../../../../contract/arguments/waiting-position.js'
 import type { Effect } from '../../../history/span-writer.js'
@@ -93,7 +96,7 @@ export class TopicRemains {
       ...earlyRetentions.operations(topic, null),
       ...letterTopicNotes(store, letterTopics),
       // The files may still have the records of events that were scheduled earlier.
-      ...erasures.oblige(mayWait ? [events, waitingSpan(nameStart)] : [events]),
+      ...erasures.operationsToErase(mayWait ? [events, waitingSpan(nameStart)] : [events]),
     ]
     return { operations, effect: scheduled.length > 0 ? 'change' : 'edit' }
   }

@@ -59,14 +59,14 @@ export class TrimLosses {
     const tests = new LossTests<Tally>()
     // Plain cursors with the same topics and query share one test. Each then compares its position with the last event.
     const shared = new Map<string, Tally>()
-    const sharers: [StepLoss, Tally, bigint][] = []
+    const sharingCursors: [StepLoss, Tally, bigint][] = []
     for await (const { topics, consumer, key, value } of cursorsOf(this.#context, this.#topic)) {
       const head = decoded(() => decodeCursor(topics, value))
       if (
         head instanceof Error ||
         head.hold ||
         head.id >= end.id ||
-        !this.#canLose(topics, consumer, head)
+        !this.#tracksLoss(topics, consumer, head)
       )
         continue
       if (journalConsumers.includes(consumer) && (await this.#isJournal())) continue
@@ -85,14 +85,15 @@ export class TrimLosses {
         const tally = shared.get(key) ?? { count: 0, lastId: 0n }
         if (!shared.has(key)) tests.add(tally, queries, gets)
         shared.set(key, tally)
-        sharers.push([loss, tally, record.id])
+        sharingCursors.push([loss, tally, record.id])
       } else {
         const isOpen = openTest(record)
         tests.add(loss, queries, (event) => isOpen(event) && gets(event))
       }
     }
     if (!tests.isEmpty) await this.#read(trimmed.id, end.id, tests)
-    for (const [loss, tally, id] of sharers) if (tally.lastId > id) Object.assign(loss, tally)
+    for (const [loss, tally, id] of sharingCursors)
+      if (tally.lastId > id) Object.assign(loss, tally)
     if (this.#countsLetters) {
       const letters = await lostLetters(this.#context, this.#topic, trimmed.id, end.id)
       for (const loss of letters) losses.push({ lastId: 0n, ...loss })
@@ -100,7 +101,9 @@ export class TrimLosses {
     return losses.filter(({ count }) => count > 0)
   }
 
-  /** Adds the counts of a step to the cursors. Call it last in the plan of the step's commit. */
+  /**
+   * Returns the operations that add the counts of a step to the cursors. Call it last in the plan of the step's commit.
+   */
   async operations(losses: readonly StepLoss[]): Promise<StoreOperation[]> {
     const { cursors, now } = this.#context
     const operations: StoreOperation[] = []
@@ -130,7 +133,7 @@ export class TrimLosses {
       this.#context.cursors.tell(topics, consumer, 'lost')
   }
 
-  #canLose(topics: string, consumer: string, head: CursorRecord): boolean {
+  #tracksLoss(topics: string, consumer: string, head: CursorRecord): boolean {
     if (hasHadWorkers(head)) return true
     const { id, updatedAt, session, missedTo = 0n, missedSince = 0n } = head
     if (consumer === replayConsumer || head.report !== undefined) return false
@@ -141,6 +144,7 @@ export class TrimLosses {
     return missedTo <= id || missedSince >= this.#context.now() - idleReaderNs
   }
 
+  /** Whether the topic is a workflow journal, which has a cursor `keeper` with a hold. */
   async #isJournal(): Promise<boolean> {
     return (await this.#context.cursors.read(this.#topic, 'keeper'))?.hold === true
   }

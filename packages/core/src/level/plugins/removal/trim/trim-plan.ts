@@ -1,4 +1,8 @@
-/** Decides what one step of a trim removes from one topic. */
+/**
+ * Decides what one step of a trim, which is one atomic write, removes from one topic. The plan deletes whole blocks
+ * from the start of the topic. The topic's record then stores `trimmed`: the last removed event, and the bytes removed
+ * so far.
+ */
 import type { Block } from '../../../../contract/format/block.js'
 import { encodeEvents } from '../../../../contract/format/block-parts.js'
 import { intervalStart } from '../../../format/time-index-entry.js'
@@ -42,7 +46,7 @@ export interface TrimPlan {
 }
 
 /** How far a step gets. `rest` replaces the block in which it ends. */
-interface Reach extends Pick<TrimPlan, 'trimmed' | 'isLast'> {
+interface StepEnd extends Pick<TrimPlan, 'trimmed' | 'isLast'> {
   readonly rest?: StoreEntry
 }
 
@@ -104,7 +108,7 @@ async function readBlocks(
   blocksMax: number,
   { gone, changed }: { gone: bigint[]; changed: IdSpan[] },
   times: TrimmedTimes | undefined,
-): Promise<Reach> {
+): Promise<StepEnd> {
   const { store, throttle } = context
   const { topic, lastSequence } = state
   let { trimmed } = state
@@ -119,15 +123,15 @@ async function readBlocks(
         if (damage.lastId > through) return { trimmed, isLast: true }
         changed.push({ firstId: trimmed.id + 1n, lastId: damage.lastId })
         for (const blockId of damage.blockIds) gone.push(blockId)
-        trimmed = behind(trimmed, damage, await damagedBytes(context, state, damage))
+        trimmed = trimmedAfter(trimmed, damage, await damagedBytes(context, state, damage))
       } else {
-        // A pack may still have a block that is missing here.
+        // A pack, which is a second copy of many small blocks, may still have a block that is missing here.
         const firstId = block.firstSequence > trimmed.sequence + 1 ? trimmed.id + 1n : block.firstId
         if (firstId <= through) changed.push({ firstId, lastId: id })
         times?.addBlock(block, through)
         if (id > through) return cut(block, key, trimmed, through)
         gone.push(id)
-        trimmed = behind(trimmed, block, block.payloadBytes)
+        trimmed = trimmedAfter(trimmed, block, block.payloadBytes)
         if (id === through) return { trimmed, isLast: true }
       }
       const isFull = gone.length >= blocksMax || (times?.ids.length ?? 0) >= trimmedTimesMax
@@ -141,10 +145,10 @@ async function readBlocks(
 }
 
 /**
- * Ends a trim at a block that stays. Readers skip its trimmed events. A merged block is written without
- * them, because their own blocks would have gone.
+ * Ends a trim at a block that stays. Readers skip its trimmed events. A block that a merge has made of small ones is
+ * written again without them, because those small blocks would have gone.
  */
-function cut(block: Block, key: Uint8Array, before: Trimmed, throughId: bigint): Reach {
+function cut(block: Block, key: Uint8Array, before: Trimmed, throughId: bigint): StepEnd {
   const kept = block.indexOf(throughId + 1n)
   // The id of a removed event, so that a reader can tell whether it has missed one.
   const lastId = kept === 0 ? 0n : block.idAt(kept - 1)
@@ -158,7 +162,7 @@ function cut(block: Block, key: Uint8Array, before: Trimmed, throughId: bigint):
 }
 
 /** What is trimmed after some more events. */
-function behind(
+function trimmedAfter(
   { bytes }: Trimmed,
   { lastId, lastSequence }: Pick<Block, 'lastId' | 'lastSequence'>,
   payloadBytes: number,

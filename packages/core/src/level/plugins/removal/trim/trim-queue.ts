@@ -5,6 +5,8 @@
  * A step gives each of the first waiting topics a share of its blocks, and `trim-step.ts` writes them as one atomic batch.
  * The first step of a call has a queue of its own, so a short trim waits for only one step of the long ones and of retention.
  * Those take turns in the other queue.
+ *
+ * An *order* is one request to remove a topic's events up to an id. It may take many steps.
  */
 import { deletesPerBatch } from '../../tuning.js'
 import {
@@ -40,7 +42,7 @@ interface Waiting {
 
 interface Running {
   readonly throughId: bigint
-  /** See `afterTrim`. */
+  /** The callback of `afterTrim`. */
   onEnd: (() => void) | undefined
 }
 
@@ -67,17 +69,17 @@ export class TrimQueue {
   /** Resolves after the write of the order's last step. */
   async run(order: TrimOrder): Promise<TrimEnd> {
     const { topic, throughId } = order
-    const own: Running = { throughId, onEnd: undefined }
-    const ofTopic = this.#running.getOrInsert(topic, new Set()).add(own)
+    const running: Running = { throughId, onEnd: undefined }
+    const ofTopic = this.#running.getOrInsert(topic, new Set()).add(running)
     try {
       return await new Promise((resolve, reject) => {
         const queue = order.isOfRetention ? this.#bulk : this.#first
         this.#add(queue, { order, count: 0, resolve, reject })
       })
     } finally {
-      ofTopic.delete(own)
+      ofTopic.delete(running)
       if (ofTopic.size === 0) this.#running.delete(topic)
-      own.onEnd?.()
+      running.onEnd?.()
     }
   }
 

@@ -1,7 +1,7 @@
 /**
- * Writes the plans of several topics as one atomic batch. Most reads come before the commit, while appends go on. Within
- * the commit, each topic confirms that it may still lose its events. A topic that refuses or fails leaves the batch, and the
- * others go on.
+ * Writes one *step* of several trims: the plans of their topics, as one atomic batch. Most reads come before the
+ * commit, while appends go on. Within the commit, each topic confirms that it may still lose its events. A topic that
+ * refuses or fails leaves the batch, and the others go on.
  */
 import { encodeTopicRecord } from '../../../../contract/format/topic-record.js'
 import { queueBytesPerPayload } from '../../../../contract/limits.js'
@@ -97,7 +97,10 @@ async function write(
   })
 }
 
-/** Takes the removed blocks out of the packs, commits and sections, which have those of many topics. */
+/**
+ * Updates the records that many topics share: the packs, which are second copies of small blocks, the commits, which
+ * list blocks, and the counts in the lists of events that are out of order.
+ */
 async function sharedOperations(
   context: TrimContext,
   commits: CommitKeys,

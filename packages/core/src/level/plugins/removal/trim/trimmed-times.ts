@@ -1,4 +1,8 @@
-/** What one step of a trim changes for the events of its topic that are out of order. */
+/**
+ * An event is *out of order* if it has a time of its own, and not that of its id. The log has lists of such events, and
+ * totals that correct its histograms. This file finds what one step of a trim changes in these, and the latest time
+ * among the events that the step removes.
+ */
 import { msOfTime } from '../../../../contract/clock.js'
 import type { Block } from '../../../../contract/format/block.js'
 import { beginOfTime, endOfTime, idOfPlace, msOfPlace } from '../../../../contract/time/places.js'

@@ -8,7 +8,7 @@ import type { StoreEntry } from '../../../store/store-scan.js'
 /** Called with the key of an entry that the export lacks. */
 type OnSurplus = (key: Uint8Array) => unknown
 
-export class StoredBeside {
+export class StoredEntryDiff {
   readonly #entries: AsyncGenerator<StoreEntry, void, undefined>
   readonly #isKept: (key: Uint8Array) => boolean
   #next: StoreEntry | undefined
