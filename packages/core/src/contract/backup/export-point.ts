@@ -1,3 +1,4 @@
+/** Finds out which log an export comes from, and which point of that log's history it has. */
 import { type Point, barePoint, textOfPoint } from '../arguments/history-point.js'
 import { GoetheError, damageError } from '../errors.js'
 import { type ExportHeader, readHeader, readVersion } from '../format/export-header.js'

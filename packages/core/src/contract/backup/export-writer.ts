@@ -35,7 +35,9 @@ export class ExportWriter {
     return this.#write('header', writeHeader(header))
   }
 
-  /** Cursors come last, so the frame also tells behind which id they keep events from the retention. */
+  /**
+   * Cursors come last in an export, so this frame also has `heldId`, after which they keep events from the retention.
+   */
   topic(topic: string, record: TopicRecord, heldId: bigint | undefined): Promise<void> {
     const frame = new RecordWriter()
       .text(topic)

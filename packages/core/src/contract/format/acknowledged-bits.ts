@@ -1,6 +1,6 @@
 /**
  * The acknowledged events after a cursor's position, with one bit for each event. Thousands of events may
- * be under way, and each acknowledgement stores the record of the cursor.
+ * be in flight, and each acknowledgement stores the record of the cursor.
  *
  * The ranges are divided into pages, so that a change encodes only its own page again. A page has a sequence,
  * and the bits of the events after it, the first in the lowest bit of the first byte. They are stored in
@@ -46,12 +46,16 @@ export function writeAcknowledged(writer: RecordWriter, ranges: readonly Sequenc
 function pageAt(all: readonly SequenceRange[], from: number): Page {
   const first = all[from]!
   const end = (Math.floor(first.from / pageSequences) + 1) * pageSequences
-  const isBehind = (index: number): boolean => index >= all.length || all[index]!.from >= end
+  const isPastPage = (index: number): boolean => index >= all.length || all[index]!.from >= end
   const known = pages.get(first)
-  if (known !== undefined && isBehind(from + known.ranges.length) && isAt(all, from, known.ranges))
+  if (
+    known !== undefined &&
+    isPastPage(from + known.ranges.length) &&
+    isAt(all, from, known.ranges)
+  )
     return known
   let to = from
-  while (!isBehind(to)) to++
+  while (!isPastPage(to)) to++
   const ranges = all.slice(from, to)
   const parts = partsOf(first.from - 1, ranges)
   const writer = new RecordWriter().number(first.from - 1).number(parts.length)

@@ -3,10 +3,10 @@ import { BlockError } from './block-error.js'
 import { varintEnd, varintOf } from './varint.js'
 
 /**
- * The places of fields in the bytes of the attributes: where each begins and where it ends, one after
- * the other. Objects would take longer to create than all other work on a block with many tags.
+ * The offsets of fields in the bytes of the attributes: where each begins and where it ends, one after the other.
+ * Objects would take longer to create than all other work on a block with many tags.
  */
-export type Places = readonly number[]
+export type Offsets = readonly number[]
 
 /** Finds the fields in the order in which they were written. Later versions may add more fields. */
 export class FieldReader {
@@ -17,8 +17,8 @@ export class FieldReader {
     this.#bytes = bytes
   }
 
-  /** The places of the next fields that have this tag. */
-  fields(tag: number): Places {
+  /** The offsets of the next fields that have this tag. */
+  fields(tag: number): Offsets {
     const bytes = this.#bytes
     const begin = this.#at
     // To count them first is faster than to let an array grow.
@@ -26,22 +26,22 @@ export class FieldReader {
     for (let at = begin; at < bytes.length && bytes[at] === tag; count++) {
       at = bytes[at + 1]! < 0x80 ? at + 2 + bytes[at + 1]! : this.#numberAt(at + 1) + this.#at
     }
-    const places = new Array<number>(2 * count)
+    const offsets = new Array<number>(2 * count)
     let at = begin
-    for (let index = 0; index < places.length; index += 2) {
+    for (let index = 0; index < offsets.length; index += 2) {
       let length = bytes[at + 1]!
       if (length < 0x80) at += 2
       else [length, at] = [this.#numberAt(at + 1), this.#at]
-      places[index] = at
-      places[index + 1] = at += length
+      offsets[index] = at
+      offsets[index + 1] = at += length
     }
     this.#at = at
     if (this.#at > this.#bytes.length) throw new BlockError('its attributes end within a field')
-    return places
+    return offsets
   }
 
   /** The numbers of a field; none if it is missing. */
-  numbers([from = 0, to = 0]: Places): number[] {
+  numbers([from = 0, to = 0]: Offsets): number[] {
     const numbers = new Array<number>(to - from)
     let count = 0
     const bytes = this.#bytes
@@ -58,7 +58,7 @@ export class FieldReader {
     return numbers
   }
 
-  /** Reads a number of any length, and moves behind it. */
+  /** Reads a number of any length, and moves past it. */
   #numberAt(at: number): number {
     this.#at = varintEnd(this.#bytes, at, this.#bytes.length)
     if (this.#at === -1) throw new BlockError('its attributes end within a number')

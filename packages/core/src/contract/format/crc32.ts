@@ -83,9 +83,9 @@ export function crc32Of(bytes: Uint8Array, from: number, to: number, seed = 0): 
 }
 
 /**
- * Returns the CRC-32 of bytes that begin differently: `crc` is theirs if they begin with something whose
- * CRC-32 is `before`, and the result if it is `after`. `bytes` is the number of those behind it, which need
- * not be read again.
+ * Updates a CRC-32 after the first bytes of its input have changed, without reading the rest again. `crc` is that of
+ * the whole earlier input, `before` and `after` are those of the earlier and the new start, and `bytes` is the length
+ * of the rest.
  */
 export function crc32WithStart(crc: number, before: number, after: number, bytes: number): number {
   let difference = before ^ after

@@ -26,7 +26,7 @@ export function encodeCursor(
   return encodeWithTaggedFields(fixed, record)
 }
 
-/** Throws RecordError if the bytes are damaged. A result with `deltas` lacks its lists. */
+/** Throws RecordError if the bytes are damaged. A result with `deltas` lacks its lists, which are stored apart. */
 export function decodeCursor(topics: string, bytes: Uint8Array): CursorRecord {
   return decodeWithTaggedFields(
     bytes,

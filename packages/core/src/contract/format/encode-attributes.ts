@@ -16,7 +16,10 @@ interface EncodedAttributes {
   readonly hashes: Uint32Array
 }
 
-/** Encodes the attributes of consecutive events; undefined for events that have none. See `isSearchedTag` for `onlySearched`. */
+/**
+ * Encodes the attributes of consecutive events; undefined stands for an event that has none. With `onlySearched`, the
+ * hashes leave out the hidden tags that no query names.
+ */
 export function encodeAttributes(
   events: readonly (EventAttributes | undefined)[],
   onlySearched = false,
@@ -118,8 +121,8 @@ class Labels {
   count = 0
   #hashes = new Uint32Array(0)
   /** Where the field of each label begins. */
-  #places = new Int32Array(0)
-  /** 1 + the number of a label, at the first free place from its hash on. */
+  #offsets = new Int32Array(0)
+  /** 1 + the number of a label, at the first free slot from its hash on. */
   #slots = new Int32Array(0)
   #mask = 0
 
@@ -130,7 +133,7 @@ class Labels {
     if (this.#slots.length < size || this.#slots.length > keptBytesMax) {
       this.#slots = new Int32Array(size)
       this.#hashes = new Uint32Array(size / 2)
-      this.#places = new Int32Array(size / 2)
+      this.#offsets = new Int32Array(size / 2)
     } else this.#slots.fill(0, 0, size)
     this.#mask = size - 1
     this.count = 0
@@ -143,7 +146,7 @@ class Labels {
     let kept = 0
     for (let number = 0; number < this.count; number++) {
       // A hidden tag is short, so its length takes one byte.
-      const at = this.#places[number]!
+      const at = this.#offsets[number]!
       if (buffer[at + 1]! >= 0x80 || isSearchedTag(buffer[at + 2]!))
         this.#hashes[kept++] = this.#hashes[number]!
     }
@@ -156,13 +159,13 @@ class Labels {
     const slots = this.#slots
     let slot = hash & this.#mask
     for (let found = slots[slot]!; found > 0; found = slots[slot]!) {
-      if ((this.#hashes[found - 1]! | 0) === hash && isRepeated(this.#places[found - 1]!, begin)) {
+      if ((this.#hashes[found - 1]! | 0) === hash && isRepeated(this.#offsets[found - 1]!, begin)) {
         writer.at = begin
         return found - 1
       }
       slot = (slot + 1) & this.#mask
     }
-    this.#places[this.count] = begin
+    this.#offsets[this.count] = begin
     this.#hashes[this.count] = hash
     slots[slot] = this.count + 1
     return this.count++

@@ -10,11 +10,14 @@ export interface ExportHeader {
   /** The export has the events after this id. */
   readonly after: bigint
   readonly lastId: bigint
-  /** The last spans of the log, in order and without a gap. Undefined in an export of an earlier version. */
+  /**
+   * The end of the log's history: one span for each opening that has written, in order and without a gap. Undefined in
+   * an export of an earlier version.
+   */
   readonly spans: readonly Span[] | undefined
-  /** False also in an export of an earlier version. */
+  /** Whether the export has scheduled events. False also in an export of an earlier version. */
   readonly hasWaiting: boolean
-  /** The export has marks in place of these damaged events, and leaves out these records. */
+  /** The export has placeholders for these damaged events, and leaves out these records. */
   readonly marked: readonly MarkedRange[]
 }
 

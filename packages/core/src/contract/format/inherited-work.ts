@@ -1,6 +1,8 @@
 /**
- * What a consumer has inherited from cursors with its name and other topics. Their finished events lie between the
- * events of the added topics, so the consumer's own spans would need an entry for each of them.
+ * What a consumer has inherited from cursors with its name and other topics, as after a program has added a topic.
+ *
+ * A consumer of several topics stores its progress as spans of ids whose events have the same state. The inherited
+ * finished events lie between the events of the added topics, so each would need a span. They are listed here instead.
  */
 import { checkCursorTopics } from '../arguments/cursor-topics.js'
 import { readsTopic } from '../arguments/position.js'

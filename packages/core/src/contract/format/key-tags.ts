@@ -1,6 +1,7 @@
 /**
- * The last event of an append stores its idempotency key as tags behind its own, so the key goes wherever the
- * event goes. These tags begin with a control character, which no caller can write or search for.
+ * The last event of an append stores its idempotency key as *hidden tags* after its own, so the key goes wherever
+ * the event goes. These tags begin with a control character, which no caller can write or search for. Beside a hash of
+ * the key, they have a *digest* of the append's content, and its *shape*: the numbers of its events and entries.
  */
 import { timeTagMark } from '../api/carried-time.js'
 import { EventAttributes } from '../api/event-attributes.js'

@@ -1,6 +1,6 @@
 /**
- * The damaged events for which an export has marks, and the damaged records that it leaves out. A log that imports
- * the export keeps the list.
+ * The damaged events for which an export has placeholders, or *marks*, and the damaged records that it leaves out. A
+ * log that imports the export keeps the list.
  */
 import type { RecordReader, RecordWriter } from './record.js'
 

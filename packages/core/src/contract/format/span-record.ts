@@ -1,6 +1,9 @@
 import type { RecordReader, RecordWriter } from './record.js'
 
-/** What one opening of a log has changed. It ends where the next span begins. */
+/**
+ * A log's history is a series of spans. Each has what one opening of the log has changed, and ends where the next
+ * begins.
+ */
 export interface Span {
   /** 1, 2, 3 … along one history. */
   readonly number: number

@@ -4,7 +4,7 @@
  * encoding of records; blocks are the stored bytes.
  *
  *     header    'goethe-export', version, log id, after, last id, spans, whether events wait, marked ranges
- *     topic     name, the stored record, the id behind which consumers hold events from its retention
+ *     topic     name, the stored record, the id after which consumers hold events from its retention
  *     commit    id, number of blocks, for each: topic, bytes
  *     cursor    topic, consumer, the stored record
  *     producer  topic, producer id, the stored record

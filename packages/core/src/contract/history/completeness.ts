@@ -1,6 +1,7 @@
 /**
- * Whether a state can have all events of its topics. Each engine gives the facts in two places, so that a command needs no
- * call for them: at the end of `removals` in a history, and in an append whose `unless` has `needsAll`.
+ * Tells `decide` and `fold` whether a state can have all events of its topics. So that this costs no call of its own,
+ * each engine reports it at the end of the text `removals` that `history()` returns, and checks it in an append whose
+ * `unless` has `needsAll`.
  *
  * Without a query, a state is incomplete once a topic has lost its first event. With a query, nothing tells whether a trim
  * has removed an event that matches. So such a state refuses a retention instead, whoever has set it. That also covers the

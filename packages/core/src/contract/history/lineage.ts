@@ -1,6 +1,13 @@
 /**
- * Finds and compares points. A history is a row of spans, and a point is a place in one of them. Only one opening
- * ever writes a span. So two logs that have the same span agree up to the earlier of their ends of it.
+ * Finds and compares *points*, which name states of a log. They tell whether a backup or a projection belongs to this
+ * log's history, or to one that has diverged from it.
+ *
+ * A history is a series of *spans*. Each has what one opening of the log has written, under a random name, so two logs
+ * that have the same span agree up to the earlier of their ends of it. A point consists of a span, a last id, and two
+ * counts: *changes* are commits of cursors or scheduled events, and *edits* are trims, redactions, deletions and new
+ * retentions.
+ *
+ * A span may have a *loss*: damage has destroyed events, and their placeholders have *guessed* ids.
  */
 import { type Point, barePoint } from '../arguments/history-point.js'
 import type { Span } from '../format/span-record.js'
@@ -140,7 +147,7 @@ async function includesUnnamed(
   const span = await search()
   // The first thing that a log does after an upgrade may be an edit.
   if (span === undefined)
-    return point.edits > 0 && (await beginsBehind(lineage, lastId)) ? false : undefined
+    return point.edits > 0 && (await beginsAfter(lineage, lastId)) ? false : undefined
   if (isBeforeEvents(span, lastId)) return false
   if (isLost(span, lastId)) return changes === undefined ? undefined : false
   if (name === '') return undefined
@@ -154,7 +161,7 @@ async function knowsItsStart(lineage: Lineage): Promise<boolean> {
 }
 
 /** True if no span of the log has an event up to this id, and none is missing. */
-async function beginsBehind(lineage: Lineage, id: bigint): Promise<boolean> {
+async function beginsAfter(lineage: Lineage, id: bigint): Promise<boolean> {
   return lineage.length === 0 || ((await lineage.spanOf(1))?.afterId ?? -1n) >= id
 }
 

@@ -1,9 +1,12 @@
 /**
- * A log that has lost events keeps its spans, but gives their points another name from the first loss on. So a log
- * that still has these events denies such a point.
+ * How a log's history records that damage has destroyed events. A history is a series of *spans*, one for each opening
+ * that has written, and a point names a state by the name of its span and a last id.
  *
- * Placeholders have guessed ids. So a position among them no longer tells which events were read. A span with
- * a loss keeps the end of these ids as its `firstId`: from there on, earlier positions hold again.
+ * A log that has lost events keeps its spans, but gives their points another name from the first loss on. So a log that
+ * still has these events denies such a point.
+ *
+ * Placeholders have guessed ids. So a position among them no longer tells which events were read. A span with a loss
+ * keeps the end of these ids as its `firstId`: from there on, earlier positions hold again.
  */
 import { spanNameBytes, type Loss, type Span } from '../format/span-record.js'
 import { type Point, pointOfText } from '../arguments/history-point.js'
