@@ -38,13 +38,16 @@ export const silenceSteps = 20
 /** While the clock is at most this far behind the last id, an event without a time takes that of its id. */
 export const movedTimeMsMax = 60_000
 
-/** A follower remembers the last sequence of so many topics, which takes about a megabyte. */
+/** A live read remembers the last sequence of so many topics, which takes about a megabyte. */
 export const followedTopicsMax = 10_000
 
 /** The pause before a live cursor asks again whether it has missed events, during an outage. */
 export const lossCheckRetryMs = 250
 
-/** A read by time merges the lists of up to this many topics. With more, it begins with the list of the whole log. */
+/**
+ * The id of most events tells their time, and these are *in order*. A read by time finds the others in sorted *lists*,
+ * and merges those of up to this many topics. With more, it begins with the list of the whole log.
+ */
 export const mergedTopicsMax = 16
 
 /** A look into the list of a topic costs about as much as to pass so many entries of the log's list. */
@@ -65,7 +68,10 @@ export const sortedStepMax = 1024
 /** A step of a read by time ends once its events have about so many bytes. */
 export const timeStepBytesMax = 4 * 1024 * 1024
 
-/** A read by time jumps over the rest of a run after so many of its events. A jump costs about as much. */
+/**
+ * A read by time jumps over the rest of a series of events out of order after so many of them. A jump costs about as
+ * much.
+ */
 export const passedEventsMax = 8
 
 /**

@@ -51,5 +51,8 @@ export interface ServedLayer<Log> {
 /** In the `unless` of a command that needs all events; see `completeness.ts`. A log of release 0.14 ignores a symbol. */
 export const needsAllKey: unique symbol = Symbol.for('goethe.needsAll')
 
-/** Marks the reads of a state, which looks for trims itself. A log object of release 0.14 would refuse `skipTrimmed`. */
+/**
+ * Marks the reads of `decide` and `fold`, which look for trims themselves. A log object of release 0.14 would refuse
+ * `skipTrimmed`.
+ */
 export const checksItselfKey: unique symbol = Symbol.for('@goethe/core/checks-itself')

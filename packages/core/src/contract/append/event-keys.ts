@@ -1,4 +1,4 @@
-/** Leaves out the events of a call whose keys are already in use. */
+/** Leaves out the events of an append whose `key` is already in use. A *part* has the call's events for one topic. */
 import type { GoetheError } from '../errors.js'
 import type { AppendPart, KeyContent, PartKey } from './append-part.js'
 import { isSameContent } from './part-keys.js'

@@ -1,6 +1,7 @@
 /**
- * Checks the names with a '*' in the conditions of appends and scheduled events; see `star-topics.ts`. The check has to ask
- * the log, so later appends wait behind it and keep their order. The engines make it, also for the clients of a server.
+ * Catches topic names in the conditions of appends and scheduled events in which a program has used '*' as a wildcard.
+ * The check has to ask the log, so later appends wait behind it and keep their order. The engines make it, also for the
+ * clients of a server.
  */
 import type { AppendConditions } from '../api/append-api.js'
 import type { ReadTopics } from '../api/read-api.js'
@@ -41,20 +42,21 @@ export class StarConditions {
     return this.#last?.then(close) ?? close()
   }
 
+  /** Checks the topics, and calls `append` once all earlier appends have begun. */
   async inTurn<Result>(
     patterns: readonly ReadTopics[],
     append: () => Promise<Result>,
   ): Promise<Result> {
     const checks = patterns.map(async (topics) => checkLookUp(this.#log, topics))
-    const turn = Promise.withResolvers<void>()
+    const lock = Promise.withResolvers<void>()
     const ready = Promise.allSettled([this.#last, ...checks])
-    this.#last = turn.promise
+    this.#last = lock.promise
     await ready
     try {
       await Promise.all(checks)
     } finally {
-      if (this.#last === turn.promise) this.#last = undefined
-      turn.resolve()
+      if (this.#last === lock.promise) this.#last = undefined
+      lock.resolve()
     }
     // The next append resumes only after this one has begun.
     return append()

@@ -6,7 +6,7 @@ import { checkLabel } from './event-label.js'
 import { exactTime } from './exact-position.js'
 import { checkUnambiguousZone } from './ambiguous-zone.js'
 
-/** The options of a histogram, with an id in place of each time. `since` and `until` have taken `from` and `to` in. */
+/** The options of a histogram, with nanoseconds for each time. `from` and `to` are merged into `since` and `until`. */
 export interface ExactHistogram {
   since?: bigint
   until?: bigint

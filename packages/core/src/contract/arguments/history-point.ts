@@ -1,14 +1,20 @@
-/** A point of a log's history, and the text that programs keep of it. */
+/**
+ * A point of a log's history, and the text that programs keep of it. A history is a series of *spans*, each with what
+ * one opening of the log has written, under a random name.
+ */
 
 export interface Point {
   /** The number of the span; 0 if the log does not know it. */
   readonly span: number
-  /** The name of the span, and behind a loss also the hash of that loss. Empty if the log does not know it. */
+  /**
+   * The name of the span, followed by the hash of a loss if damage has destroyed earlier events. Empty if it is
+   * unknown.
+   */
   readonly name: string
   readonly lastId: bigint
-  /** The span's changes without an event so far. Undefined if the point stands only for events. */
+  /** The span's commits of cursors or scheduled events so far. Undefined if the point stands only for events. */
   readonly changes: number | undefined
-  /** The span's edits so far. Only the point of an export counts them. */
+  /** The span's trims, redactions, deletions and new retentions so far. Only the point of an export counts them. */
   readonly edits: number
 }
 

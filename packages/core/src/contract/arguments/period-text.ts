@@ -1,9 +1,10 @@
 /**
- * The event behind which a period continues, as URLs and programs have it after `after:` and `before:`:
+ * The page token of a *period*, which is a read that selects events by their times. It names the last event of a page,
+ * and follows `after:` or `before:` in URLs and programs:
  *
  *     ID         The log looks the event up.
  *     ID@TIME    The event has this time, in ISO 8601. So it need not exist any more.
- *     0ID        The same for an event in order, as 20 digits.
+ *     0ID        The same for an event whose id tells its time, as 20 digits.
  *     ID@log     The period continues in log order. `;since=TIME` or `;until=TIME` may follow: the time that its first
  *                page had in `from`.
  */
@@ -12,7 +13,7 @@ import { dateOf, nanosecondsPerMs, roundDown } from '../clock.js'
 import { timeOfText } from '../text/date-text.js'
 import { nearestTime, timeMin } from './time-range.js'
 
-/** The event behind which a period continues. Without its time, the log has to look it up. */
+/** The event from which a period continues. Without its time, the log has to look it up. */
 export interface PeriodEvent {
   readonly id: bigint
   readonly time?: Date | undefined

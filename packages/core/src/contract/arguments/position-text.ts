@@ -1,10 +1,10 @@
 /**
  * Positions as people write them, on a command line and in a URL:
  *
- *     position    start | end | seq:SEQUENCE | after:ID | cursor:CONSUMER | place | SEQUENCE
- *     place       ID | DATE | now | -DURATION | now-DURATION
+ *     position    start | end | seq:SEQUENCE | after:ID | cursor:CONSUMER | instant | SEQUENCE
+ *     instant     ID | DATE | now | -DURATION | now-DURATION
  *     ID          17 to 20 digits: nanoseconds since 1970
- *     SEQUENCE    1 to 9 digits that cannot be meant as a date; any number behind `seq:`
+ *     SEQUENCE    1 to 9 digits that cannot be meant as a date; any number after `seq:`
  *     DATE        as in `date-text.ts`
  *     DURATION    as in `duration-text.ts`
  */
@@ -49,7 +49,7 @@ function parsePosition(text: string, now: bigint, expected: string): ParsedText<
     return 'value' in id ? { value: { after: id.value } } : id
   }
   if (/^\d+$/.test(text) && text.length < idDigitsMin) return sequenceOfText(text)
-  return nearestPlace(placeOf(text, now, expected))
+  return clampedInstant(instantOf(text, now, expected))
 }
 
 /** Parses where a read begins: a position, or `before:ID`. */
@@ -99,14 +99,14 @@ export function isAgeText(position: unknown): position is string {
   return typeof position === 'string' && /^(?:now)?-/.test(position)
 }
 
-/** Parses a place that does not depend on a topic: an id or a time, in UNIX nanoseconds. */
+/** Parses a position that does not depend on a topic: an id or a time, in UNIX nanoseconds. */
 export function idOrTimeOfText(text: string, now: bigint): ParsedText<bigint> {
-  return nearestPlace(placeWithoutTopic(text, now))
+  return clampedInstant(instantWithoutTopic(text, now))
 }
 
 /** Parses the id or time for a new event, in UNIX nanoseconds. */
 export function eventTimeOfText(text: string, now: bigint): ParsedText<bigint> {
-  const time = placeWithoutTopic(text, now)
+  const time = instantWithoutTopic(text, now)
   if ('expected' in time || (time.value >= timeMin && time.value < beyondAllIds)) return time
   return { expected: 'a time in the years 1 to 2554' }
 }
@@ -120,9 +120,9 @@ export function eventIdOfText(digits: string): ParsedText<bigint> {
   }
 }
 
-function placeWithoutTopic(text: string, now: bigint): ParsedText<bigint> {
+function instantWithoutTopic(text: string, now: bigint): ParsedText<bigint> {
   const expected = 'a date such as 2026-01-31T12:00Z, a time ago such as -5m, or an id'
-  if (!/^\d+$/.test(text) || text.length >= idDigitsMin) return placeOf(text, now, expected)
+  if (!/^\d+$/.test(text) || text.length >= idDigitsMin) return instantOf(text, now, expected)
   const dates = datesOfDigits(text)
   return { expected: dates.length === 0 ? expected : `a date such as ${dates.join(' or ')}` }
 }
@@ -140,7 +140,7 @@ function eitherReading(digits: string, dates: readonly string[]): string {
 }
 
 /** Parses an id, a date or a relative time, in UNIX nanoseconds. */
-function placeOf(text: string, now: bigint, expected: string): ParsedText<bigint> {
+function instantOf(text: string, now: bigint, expected: string): ParsedText<bigint> {
   if (/^\d+$/.test(text)) return eventIdOfText(text)
   if (text === 'now') return { value: now }
   const ago = /^(?:now)?-(.*)$/.exec(text)?.[1]
@@ -156,6 +156,6 @@ function placeOf(text: string, now: bigint, expected: string): ParsedText<bigint
   return { expected: mistakeInDate(text) ?? expected }
 }
 
-function nearestPlace(place: ParsedText<bigint>): ParsedText<bigint> {
-  return 'value' in place ? { value: nearestTime(place.value) } : place
+function clampedInstant(instant: ParsedText<bigint>): ParsedText<bigint> {
+  return 'value' in instant ? { value: nearestTime(instant.value) } : instant
 }

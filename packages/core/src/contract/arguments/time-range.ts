@@ -1,6 +1,6 @@
 /**
  * The code has a time as UNIX nanoseconds in a bigint, which is negative before 1970. An id is a time too, but never a
- * negative one. So an event from before 1970 is always out of order, and only a search by time can find it.
+ * negative one. So an event from before 1970 never has its time in its id, and only a search by time finds it.
  */
 import { dateOf, nanosecondsPerMs } from '../clock.js'
 import { earliestTimeMs } from '../limits.js'

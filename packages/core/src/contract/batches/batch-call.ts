@@ -1,4 +1,4 @@
-/** One call of the handler, with its signal and its timeout. */
+/** One call of the handler of `runBatches`, with its signal and its timeout. */
 import type { Batch, BatchHandler } from '../api/batch-api.js'
 import type { NackOptions } from '../api/consumer-api.js'
 import { checkNack, checkPostpone } from '../consumer/consumer-options.js'

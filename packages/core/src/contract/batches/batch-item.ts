@@ -1,6 +1,6 @@
 import type { Delivery } from '../api/consumer-api.js'
 
-/** An event for which `run` waits. */
+/** An event in `runBatches`. The worker's `run` waits for it, as it would for a handler. */
 export interface BatchItem<Event> {
   readonly event: Event
   readonly delivery: Delivery

@@ -1,4 +1,8 @@
-/** Collects the deliveries of `run`, and decides when a batch begins and which events it has. */
+/**
+ * The queue of `runBatches`. That calls a worker's `run` with a handler that only adds each delivery here, and waits.
+ * This class decides when a batch begins and which events it has. A *suspect* is a retried event, which may make its
+ * batch fail again.
+ */
 import type { Delivery } from '../api/consumer-api.js'
 import { elapsedMsOf } from '../clock.js'
 import { nextTurn } from '../support/next-turn.js'
@@ -20,7 +24,7 @@ export class BatchQueue<Event> implements WaitingEvents<Event> {
   #heldCount = 0
   #runningCount = 0
   #isStopped = false
-  #isTurnAwaited = false
+  #isStartDeferred = false
   #stopTimer: (() => void) | undefined
 
   constructor(splitter: BatchSplitter<Event>, suspects: Suspects, settings: BatchSettings) {
@@ -99,10 +103,10 @@ export class BatchQueue<Event> implements WaitingEvents<Event> {
 
   /** The events that arrive together get into one batch. A manual clock would not fire a timer of 0 ms. */
   async #startAfterTurn(): Promise<void> {
-    if (this.#isTurnAwaited) return
-    this.#isTurnAwaited = true
+    if (this.#isStartDeferred) return
+    this.#isStartDeferred = true
     await nextTurn()
-    this.#isTurnAwaited = false
+    this.#isStartDeferred = false
     if (this.#mayStart() && this.#leftMs() <= 0) void this.#start()
     else this.#plan()
   }

@@ -1,4 +1,10 @@
-/** Handles one batch. It repeats a failed call in two halves, until each event has succeeded or has failed alone. */
+/**
+ * Handles one batch of `runBatches`. It repeats a failed call in two halves, until each event has succeeded or has
+ * failed alone.
+ *
+ * If many calls fail in a row, that looks like an outage, and `CallPacer` pauses between them. `LookAhead` then sends
+ * *probes*: calls with one waiting event, which show whether only bad events are the cause.
+ */
 import type { BatchHandler } from '../api/batch-api.js'
 import { LazySignal } from '../consumer/lazy-signal.js'
 import { isPermanent } from '../consumer/permanent-error.js'

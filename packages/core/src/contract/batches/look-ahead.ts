@@ -2,7 +2,7 @@
  * Gets a worker past a row of bad events. Such a row looks like an outage until a good event succeeds, and the
  * worker may hold none. So while its calls pause, the worker looks ahead:
  *
- * 1. It calls the handler with the newest waiting event. This *probe* takes the turn of an ordinary call.
+ * 1. It calls the handler with the newest waiting event. This *probe* is made instead of an ordinary call.
  * 2. If the probe fails and more events seem to wait in the log, it postpones its own waiting events. The log
  *    alternates between postponed and new events, so the next probe gets a later one.
  *
@@ -23,7 +23,7 @@ const postponedMax = 20_000
 const newShareMin = 0.25
 
 /**
- * After a postponement, each ordinary call leaves this many turns to probes of the oldest waiting event. A retry may now
+ * After a postponement, this many probes of the oldest waiting event come before each ordinary call. A retry may now
  * overtake a whole batch, and must still use its attempt no sooner than before. A longer pause would notice the end of
  * an outage later.
  */
@@ -103,7 +103,7 @@ export class LookAhead<Event> {
     const news = this.#newItems(waiting)
     const mayPostpone = this.#settings.mayPostpone && series.postponed < postponedMax
     if (!mayPostpone || news.length <= waiting.items.length * newShareMin) {
-      // Only ordinary calls make room now, so probes must leave them nearly all turns.
+      // Only ordinary calls make room now, so probes must rarely take their place.
       series.nextProbeAt = this.#pacer.failedCalls + outageCalls
     } else if (waiting.isFull) {
       this.#postponedId = idOf(newestOf(news)!)

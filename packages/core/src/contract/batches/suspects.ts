@@ -1,4 +1,6 @@
-/** Tells which retries may make a call fail, so that they stay out of the batches of new events. */
+/**
+ * Tells which retried events are *suspects*: they may make a call fail, so they stay out of the batches of new events.
+ */
 import type { Delivery } from '../api/consumer-api.js'
 import { BoundedMap } from '../support/bounded-map.js'
 

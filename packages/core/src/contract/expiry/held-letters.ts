@@ -12,9 +12,11 @@ export async function firstHeldLetter(
   holdBound: bigint,
 ): Promise<bigint | undefined> {
   if (log.cursors === undefined) return undefined
-  // This cursor stands behind the settled letters.
-  const notes = (await log.cursors({ topic })).find(({ consumer }) => consumer === replayConsumer)
-  const from = notes?.id ? { after: notes.id } : 'start'
+  // This cursor has passed the letters that were retried or discarded.
+  const replayCursor = (await log.cursors({ topic })).find(
+    ({ consumer }) => consumer === replayConsumer,
+  )
+  const from = replayCursor?.id ? { after: replayCursor.id } : 'start'
   const holdersByTopic = new Map<string, CursorDescription[]>()
   for await (const { id, metadata, redacted } of log.read(literally(topic), {
     from,

@@ -4,8 +4,8 @@
  *
  * - It has totals for whole intervals of its index, and groups them by any grid. `countByIntervals` then reads the
  *   events of those intervals that the range or a bucket cuts.
- * - It counts between any two times, but only by a grid in UTC. `countByRuns` then asks once for each run of equally
- *   wide buckets.
+ * - It counts between any two times, but only by a grid in UTC. `countByRuns` then asks once for each *run*, which
+ *   is a series of equally wide buckets.
  */
 import type { EventReader, ReadOptions, TopicSelector } from '../api/read-api.js'
 import type { HistogramBucket } from '../api/topic-api.js'

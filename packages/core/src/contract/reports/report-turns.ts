@@ -1,4 +1,4 @@
-/** Lets the reports with the same key take turns. */
+/** A lock for each key, so that the reports of one projection are stored one at a time, in the order of their calls. */
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 import { abortedError } from '../errors.js'
 
@@ -6,7 +6,7 @@ export class ReportTurns {
   /** A key has an entry only while one of its tasks runs. */
   readonly #waiting = new Map<string, Set<() => void>>()
 
-  /** Starts the task at once if the turn is free. */
+  /** Starts the task at once if the lock is free. */
   async run(
     key: string,
     signal: AbortSignalLike | undefined,

@@ -4,7 +4,7 @@ import { cronPatternsMax, scheduleTimeMsMax } from '../limits.js'
 import { BoundedMap } from '../support/bounded-map.js'
 import { ZonedCron } from './zoned-cron.js'
 
-/** A parsed pattern with its last answers, which many events share. */
+/** A parsed pattern with its last results, which many events share. */
 interface Pattern {
   readonly cron: ZonedCron
   afterMs: number

@@ -31,7 +31,7 @@ export function checkScheduled(
 }
 
 /**
- * Returns the event's key. Throws ArgumentError for wrong arguments. A server checks rights by the topic, so the
+ * Returns the event's key. Throws ArgumentError for wrong arguments. A server checks permissions by the topic, so the
  * position must belong to it.
  */
 export function checkRunScheduled(topic: string, position: string): string {

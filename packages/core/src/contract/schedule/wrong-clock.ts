@@ -20,7 +20,7 @@ export interface RecurrenceTimes {
 
 /**
  * True if a recurrence that is scheduled again must start anew. A late time alone does not show that, because
- * `runScheduled` moves it too. So the log must also have a trace of a clock that was that far ahead.
+ * `runScheduled` moves it too. So the log must also have a *trace*: a stored time from a clock that was that far ahead.
  */
 export function isFromWrongClock({ atMs, scheduledMs, lastIdMs, nowMs }: RecurrenceTimes): boolean {
   return [scheduledMs, lastIdMs].some(
