@@ -9,7 +9,7 @@ import { releaseTrimmedJobs } from './removal/trimmed-jobs.js'
 const tidyIntervalMs = 60_000
 
 /**
- * Looks again at an outdated schema, places pending events, deletes old answers and marks, continues the erasures
+ * Looks again at an outdated schema, gives pending events their ids, deletes old answers and marks, continues the erasures
  * of processes that have died, releases the jobs of trimmed events, and repairs floors. It runs each minute, and for short-lived processes after an append
  * that finds old answers.
  */

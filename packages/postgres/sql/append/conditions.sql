@@ -1,5 +1,9 @@
--- What can keep an append from storing its events: its conditions, its idempotency key and its
--- producer's sequence.
+-- Checks what can keep an append from storing its events: its conditions `expect` and `unless`, its
+-- idempotency key and its producer's sequence. These functions only decide. The process turns a
+-- refusal into an error, or into the receipts of a repeated append; see outcomes.ts.
+--
+-- A part is what one append adds to one topic, with its conditions. An `appendAll` has several
+-- parts, and stores all of them or none. `p` is the part at hand.
 
 -- Whether the last event of a topic breaks one of the three forms of `expect`. Its id and its
 -- sequence are 0 if the topic has had no event. PostgreSQL inlines this function.

@@ -3,6 +3,9 @@
 --
 -- The last two tags of such an event are its key and its digest. They are the tags of an
 -- idempotency key; see core's part-keys.ts. This file does what core's event-keys.ts does.
+--
+-- A part is what one append adds to one topic, with its conditions. An `appendAll` has several
+-- parts. `p` is the part at hand.
 
 -- Looks up all keys in one query. `are_new` has an element for each event with a key. `refusal` is
 -- the outcome { part, event, key } for the first event whose key stands for other content.

@@ -131,7 +131,8 @@ begin
     'readId', c.read_id::text,
     'readSequence', c.read_sequence,
     'updatedAt', c.updated_at::text,
-    -- Heirs name this number in their `sources`. An import may have made it negative.
+    -- Cursors that inherit name this number in their `sources`. An import may have made it
+    -- negative.
     'session', abs(c.last_use),
     'hold', c.hold,
     'boundedHold', c.bounded_hold,
@@ -161,8 +162,8 @@ begin
     'keptEnd', case when goethe.waits_to_inherit(c) then c.kept_end::text end,
     'hasHeir', exists (
       select
-      from goethe.namesakes(c.topics, c.consumer) heir
-      where jsonb_exists(heir.sources, c.topics)),
+      from goethe.namesakes(c.topics, c.consumer) target
+      where jsonb_exists(target.sources, c.topics)),
     'finished', array(
       select goethe.export_inherited(i)
       from (

@@ -1,8 +1,8 @@
 -- What an export reads. The process turns these rows into the frames of core's format.
 --
 -- An export shows one moment, so it is the only call that keeps a connection: it reads everything
--- in one transaction with one snapshot, and takes no lock. It opens an SQL cursor for each part of
--- the log, and fetches it in pages.
+-- in one transaction with one snapshot, and takes no lock. A part is one kind of record, such as
+-- topics or events. The export opens an SQL cursor for each, and fetches it in pages.
 --
 -- It has the events up to the last id, not the last mark, because their producers and scheduled
 -- events are in the snapshot too. The process makes sure that they have a mark before it ends the

@@ -92,7 +92,8 @@ begin
     select readers[n]
     from generate_subscripts(readers, 1) n
     -- False sorts first.
-    order by exists (select from unnest(readers) heir where goethe.has_inherited(heir, readers[n])),
+    order by
+      exists (select from unnest(readers) other where goethe.has_inherited(other, readers[n])),
       (readers[n]).topics <> consumer_topics,
       (readers[n]).updated_at desc
     limit 1);

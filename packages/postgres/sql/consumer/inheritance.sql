@@ -1,19 +1,23 @@
 -- `inheritProgress`: a consumer with new topics continues from the cursors that its name has with
--- other topics.
+-- other topics. Those cursors are the sources, and its own is the target. The parameters `heir` and
+-- `heir_query` are the target and its query.
 --
--- The heir reads from the first event that one of these sources has not finished, and skips what
--- they have finished. `cursors.sources` has the `last_use` of each source at that time, so the heir
--- inherits again only after a source was used again. `cursors.start_id` is where a cursor began
--- that had nothing to inherit. `cursors.kept_end` is the last id at the time when an heir with
--- `from: 'end'` first had to wait.
+-- The target reads from the first event that one of these sources has not finished, and skips what
+-- they have finished. `cursors.sources` has the `last_use` of each source at that time, so the
+-- target inherits again only after a source was used again. `cursors.start_id` is where a cursor
+-- began that had nothing to inherit. `cursors.kept_end` is the last id at the time when a target
+-- with `from: 'end'` first had to wait.
 --
--- The heir asks `was_finished` for each event of a backlog. So each row of `inherited` lists only a
--- few open events, and an index finds the rows whose range has an id. A row stands for the events
+-- The target asks `was_finished` for each event of a backlog. So each row of `inherited` lists only
+-- a few open events, and an index finds the rows whose range has an id. A row stands for the events
 -- after `after_id` and up to `through_id` that are not in `open_ids`, and whose topic belongs to
 -- each name in `within` and to none in `outside`. A row whose `after_id`, `through_id` and only
 -- open id are equal stands for no event, and notes a begun job; see `note_begun_jobs`.
 --
 -- `updated_at` is 0 until a cursor has a position. cursor-topics.sql explains the names for topics.
+--
+-- The `team` of a cursor is the session that all its workers share. A worker with another one is
+-- fenced.
 
 -- The expression of that index, so a change of this function needs a step that builds the index
 -- again. GiST cannot index the cursor's number by itself, so each cursor has its own stretch of
@@ -56,19 +60,19 @@ begin
     where cursor = of_cursor and cardinality(open_ids) > ids_max
     returning *)
   insert into goethe.inherited (cursor, within, outside, after_id, through_id, open_ids)
-  select of_cursor, long.within, long.outside, parts.*
+  select of_cursor, long.within, long.outside, pieces.*
   from long,
     lateral (
-      -- Each part begins behind the one before it, and the last one ends where the row did.
+      -- Each piece begins behind the one before it, and the last one ends where the row did.
       select
-        coalesce(lag(max(id)) over by_part, long.after_id),
-        case when lead(part) over by_part is null then long.through_id else max(id) end,
+        coalesce(lag(max(id)) over by_piece, long.after_id),
+        case when lead(piece) over by_piece is null then long.through_id else max(id) end,
         array_agg(id)
       from (
-        select id, (row_number() over (order by id) - 1) / ids_max as part
+        select id, (row_number() over (order by id) - 1) / ids_max as piece
         from unnest(long.open_ids) id) numbered
-      group by part
-      window by_part as (order by part)) parts;
+      group by piece
+      window by_piece as (order by piece)) pieces;
 end $$;
 
 -- Whether the first name has all topics of the second one.
@@ -113,7 +117,7 @@ begin
       and goethe.share_topics(of_topics, c.topics);
 end $$;
 
--- Whether the heir has the present progress of the source.
+-- Whether the target has the present progress of the source.
 create function goethe.has_inherited(heir goethe.cursors, source goethe.cursors) returns boolean
 language sql immutable as $$
   select coalesce((heir.sources->>source.topics)::bigint = source.last_use, false)
@@ -127,9 +131,9 @@ language plpgsql stable as $$
 begin
   if goethe.is_several(c.topics) is not true then return; end if;
   return query
-    select heir.topics::text collate "default"
-    from goethe.namesakes(c.topics, c.consumer) heir
-    where goethe.has_inherited(heir, c) and not goethe.has_inherited(c, heir);
+    select target.topics::text collate "default"
+    from goethe.namesakes(c.topics, c.consumer) target
+    where goethe.has_inherited(target, c) and not goethe.has_inherited(c, target);
 end $$;
 
 create function goethe.has_ceded(c goethe.cursors, topic text) returns boolean
@@ -137,8 +141,8 @@ language plpgsql stable as $$
 begin
   return exists (
     select
-    from unnest(goethe.readers_of(c.consumer, topic)) heir
-    where goethe.has_inherited(heir, c) and not goethe.has_inherited(c, heir));
+    from unnest(goethe.readers_of(c.consumer, topic)) target
+    where goethe.has_inherited(target, c) and not goethe.has_inherited(c, target));
 end $$;
 
 -- The name of a list of the topics that are left to a cursor; null if it has ceded none.
@@ -175,7 +179,7 @@ end $$;
 
 -- The cursors from which the consumer of a request has yet to inherit. { inheritsIfNew } is
 -- { inherits } for one without a position. Otherwise a consumer only takes its progress back from
--- its own heirs, as after a rollback.
+-- its own targets, as after a rollback.
 create function goethe.sources_of(request jsonb) returns bigint[] language plpgsql stable as $$
 declare
   c goethe.cursors := goethe.cursor_of(request);
@@ -224,7 +228,7 @@ language sql immutable as $$
   select c.updated_at = 0 and c.kept_end is not null
 $$;
 
--- Notes where { from } is now. The added topics of an heir get events while it waits, and its
+-- Notes where { from } is now. The added topics of a target get events while it waits, and its
 -- process may restart meanwhile.
 create function goethe.keep_end(request jsonb) returns void language plpgsql as $$
 declare
@@ -235,7 +239,7 @@ begin
   where number = c.number and updated_at = 0 and kept_end is null;
 end $$;
 
--- Whether an heir with this query may pass over events that the sources with these numbers have
+-- Whether a target with this query may pass over events that the sources with these numbers have
 -- wanted.
 create function goethe.narrows_sources(heir_query jsonb, numbers bigint[]) returns boolean
 language plpgsql stable as $$
@@ -258,7 +262,7 @@ begin
                 offset 0))));
 end $$;
 
--- Notes the jobs that the sources with these numbers have begun, and that the query of their heir
+-- Notes the jobs that the sources with these numbers have begun, and that the query of their target
 -- leaves out. A delivery must not lie beyond `read_id`, so `add_begun_jobs` adds them later.
 create function goethe.note_begun_jobs(c goethe.cursors, heir_query jsonb, numbers bigint[])
 returns void language plpgsql as $$
@@ -319,7 +323,7 @@ begin
       and not jsonb_exists(c.sources, source.topics));
 end $$;
 
--- Gives a cursor the progress of the sources with these numbers. A new heir stands at its `from`.
+-- Gives a cursor the progress of the sources with these numbers. A new target stands at its `from`.
 -- The caller has the lock of all cursors, and locks the log afterwards.
 create function goethe.inherit(inout c goethe.cursors, numbers bigint[], is_new boolean)
 language plpgsql as $$
@@ -340,7 +344,7 @@ begin
     select c.number, '{}', array_agg(s.topics), c.read_id
     from goethe.cursors s
     where s.number = any (numbers);
-    -- If one source has all topics of the heir, none was added, and `from` does not count.
+    -- If one source has all topics of the target, none was added, and `from` does not count.
     perform
     from goethe.cursors s
     where s.number = any (numbers) and goethe.covers(s.topics, c.topics);
@@ -355,7 +359,7 @@ begin
     from goethe.cursors
     where number = any (numbers)
   loop
-    -- The heir skips what the source has finished itself, and what that has inherited.
+    -- The target skips what the source has finished itself, and what that has inherited.
     insert into goethe.inherited (cursor, within, through_id, open_ids)
     values (c.number, array[source.topics], source.read_id, array(
       select id from goethe.deliveries where cursor = source.number and not is_replay));
@@ -363,7 +367,7 @@ begin
     select c.number, i.within || source.topics, i.outside, i.after_id, i.through_id, i.open_ids
     from goethe.inherited i
     where i.cursor = source.number;
-    -- The replayed dead letters of the heir's topics move to the heir.
+    -- The replayed dead letters of the target's topics move to the target.
     moved := '{}';
     for e in
       select replayed.*
@@ -381,17 +385,17 @@ begin
     c.bounded_hold := (c.bounded_hold or source.bounded_hold) and not c.hold;
     c.is_paused := c.is_paused or source.is_paused;
     c.sources := c.sources || jsonb_build_object(source.topics, source.last_use);
-    -- A source stays only if it has topics that the heir lacks.
+    -- A source stays only if it has topics that the target lacks.
     if goethe.covers(c.topics, source.topics) then
       perform goethe.drop_cursor(source);
     else
-      -- A worker that was only silent must not go on beside the heir.
+      -- A worker that was only silent must not go on beside the target.
       if source.team is not null then source.team := nextval('goethe.numbers'); end if;
       perform goethe.save_cursor(goethe.end_leases(source));
     end if;
   end loop;
   perform goethe.split_inherited(c.number);
-  -- After a rollback, the cursor may have open jobs that its own heir has finished meanwhile.
+  -- After a rollback, the cursor may have open jobs that its own target has finished meanwhile.
   finished := array(
     select id
     from goethe.deliveries d

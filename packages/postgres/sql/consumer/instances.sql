@@ -11,6 +11,9 @@
 -- `lives_until` is a real time. `left_at` is in the time of the cursor, and null until the instance
 -- has left or its silence was noticed. The cursor's `query` joins the queries of all instances, and
 -- its `orders` has their values of `orderBy`.
+--
+-- The `team` of a cursor is the session that all its workers share. A worker with another one is
+-- fenced.
 
 create function goethe.is_running(i goethe.instances) returns boolean language sql stable as $$
   select i.left_at is null and i.lives_until > now()
@@ -217,11 +220,11 @@ declare
   narrowed_after text;
 begin
   perform goethe.refuse_keeper(request);
-  -- Only an heir changes other cursors, so only it takes their lock alone.
+  -- Only a consumer that inherits changes other cursors, so only it takes their lock alone.
   if sources = '{}' then
     perform goethe.share_cursors();
-    -- An heir may have come first. Two calls that both added the lock of all cursors to the shared
-    -- one would deadlock.
+    -- Another call may have inherited first. Two calls that both added the lock of all cursors to
+    -- the shared one would deadlock.
     if goethe.sources_of(request) <> '{}' then return '{"isOvertaken": true}'; end if;
   else
     -- It must wait while a source has workers, and asks again under the lock.
@@ -276,8 +279,8 @@ begin
     c.session := c.team;
     c := goethe.with_requested_hold(c, request);
   end if;
-  -- An heir may hold more than its sources; see `take_over`. The lock comes last, because their
-  -- backlog may be long.
+  -- A cursor that has inherited may hold more than its sources; see `take_over`. The lock comes
+  -- last, because their backlog may be long.
   if sources <> '{}' then perform goethe.lock_log(); end if;
   perform goethe.save_cursor(c);
   if is_new or sources <> '{}' or jsonb_exists(request, 'instance') then

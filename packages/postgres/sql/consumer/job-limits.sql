@@ -6,15 +6,16 @@
 -- locks the row of the limit, after the row of its own cursor and before the log. It never waits
 -- for the row of another cursor. lapsed-slots.sql takes the slots of leases that have run out.
 --
--- A call leaves free slots to its rivals: the other workers that come first, ask for events, and
--- have work. The slot is then on offer. A rival that does not call in time may be dead, and is
--- passed over until it does.
+-- A call leaves free slots to its contenders: the other workers that come before it, ask for
+-- events, and have work. The slot is then on offer, which means that it waits for a short time. A
+-- contender that does not call in time may be dead, and is passed over until it does.
 --
 -- The { limit } of a request is { name, concurrency, count, perMs, priority, offerMs, askAgainMs }.
 --
--- The names of these routines say `places` for slots. `l` is the row of the limit, and
--- `limit_workers` has a row for each of its workers, with the events that it has `wanted`. `now` is
--- the real time in nanoseconds. Offers and the starts of a rate go by the time of the limit.
+-- The names of these routines say `places` for slots, and `rivals` for contenders. `l` is the row
+-- of the limit, and `limit_workers` has a row for each of its workers, with the events that it has
+-- `wanted`. `now` is the real time in nanoseconds. Offers and the starts of a rate go by the time
+-- of the limit.
 
 -- The time of a limit. Like that of a cursor, it never goes back.
 create function goethe.limit_time(l goethe.limits, now bigint) returns bigint
@@ -148,16 +149,16 @@ begin
       limit count_max - ready) work);
 end $$;
 
--- How many slots the rivals of a worker can use, and which of them have no offer yet. Among equal
--- priorities, the consumer comes first whose last turn is the oldest. It leaves out the consumers
--- for which no `free` slot remains.
+-- How many slots the contenders of a worker can use, and which of them have no offer yet. Among
+-- equal priorities, the consumer comes first whose last turn is the oldest. It leaves out the
+-- consumers for which no `free` slot remains.
 create function goethe.rivals_of(
   own goethe.limit_workers, own_turn bigint, free bigint, now bigint, limit_now bigint,
   out places int, out unaware text[]
 ) language plpgsql stable as $$
 declare
   slots alias for places;
-  rival record;
+  contender record;
   -- The workers of one consumer share its work. This has their slots so far, by the number of the
   -- cursor.
   by_cursor jsonb := '{}';
@@ -165,7 +166,7 @@ declare
   slots_after int;
 begin
   slots := 0;
-  for rival in
+  for contender in
     select
       c,
       w.cursor,
@@ -179,20 +180,23 @@ begin
       end as claim
     from goethe.live_workers(own.name) w,
       lateral (select c from goethe.cursor_numbered(w.cursor) c offset 0) consumer
-    -- A rival whose offer has run out does not count.
+    -- A contender whose offer has run out does not count.
     where not (c).is_paused
       and coalesce(w.offer_until > limit_now, true)
       and (-w.priority, (c).turn, w.cursor) < (-own.priority, own_turn, own.cursor)
     order by w.priority desc, (c).turn, w.cursor
   loop
-    continue when rival.claim = 0;
-    slots_before := coalesce((by_cursor->>rival.cursor::text)::int, 0);
+    continue when contender.claim = 0;
+    slots_before := coalesce((by_cursor->>contender.cursor::text)::int, 0);
     exit when slots >= free and slots_before = 0;
-    slots_after := goethe.count_work(rival.c, rival.instance, slots_before + rival.claim, now);
-    if slots_after > 0 and rival.is_unaware then unaware := unaware || rival.instance; end if;
+    slots_after := goethe.count_work(
+      contender.c, contender.instance, slots_before + contender.claim, now);
+    if slots_after > 0 and contender.is_unaware then
+      unaware := unaware || contender.instance;
+    end if;
     continue when slots_after <= slots_before;
     slots := slots + slots_after - slots_before;
-    by_cursor := by_cursor || jsonb_build_object(rival.cursor, slots_after);
+    by_cursor := by_cursor || jsonb_build_object(contender.cursor, slots_after);
   end loop;
 end $$;
 
@@ -251,7 +255,7 @@ declare
   own goethe.limit_workers := goethe.claim_places(c, request, l.clock_at);
   free bigint;
   with_lapsed bigint[];
-  rivals record;
+  contenders record;
   granted int;
 begin
   if own.wanted = 0 or c.is_paused then return 0; end if;
@@ -260,15 +264,15 @@ begin
   into free, with_lapsed
   from goethe.free_places(l, now);
   if free = 0 then return 0; end if;
-  rivals := goethe.rivals_of(own, c.turn, free, now, goethe.limit_time(l, now));
-  granted := least(greatest(free - rivals.places, 0), own.wanted);
+  contenders := goethe.rivals_of(own, c.turn, free, now, goethe.limit_time(l, now));
+  granted := least(greatest(free - contenders.places, 0), own.wanted);
   if granted < own.wanted then
-    -- The caller leaves slots to its rivals, so these get an offer and a wake-up.
+    -- The caller leaves slots to its contenders, so these get an offer and a wake-up.
     update goethe.limit_workers
     set offer_until = goethe.later(l.clock_at, (request->'limit'->>'offerMs')::int)
     where ctid = any (array(
-      select goethe.row_of_worker(l.name, rival)
-      from unnest(rivals.unaware) rival));
+      select goethe.row_of_worker(l.name, contender)
+      from unnest(contenders.unaware) contender));
     if found then perform goethe.note_change(); end if;
   end if;
   if granted = 0 or with_lapsed = '{}' then return granted; end if;
@@ -331,7 +335,7 @@ declare
   own goethe.limit_workers;
   l goethe.limits;
   free bigint;
-  rivals record;
+  contenders record;
 begin
   select * into own
   from goethe.worker_named(waiter->>'limit', waiter->>'instance');
@@ -343,8 +347,8 @@ begin
   if now + l.clock_offset < l.clock_at then return true; end if;
   free := (goethe.free_places(l, now)).places;
   if free = 0 then return false; end if;
-  rivals := goethe.rivals_of(own, c.turn, free, now, goethe.limit_time(l, now));
-  return free > rivals.places or rivals.unaware is not null;
+  contenders := goethe.rivals_of(own, c.turn, free, now, goethe.limit_time(l, now));
+  return free > contenders.places or contenders.unaware is not null;
 end $$;
 
 -- The limit of a consumer's live workers, with the strictest of all its definitions. Null if they

@@ -233,7 +233,8 @@ begin
   perform goethe.all_leave_lanes(d.cursor, array[d]);
 end $$;
 
--- These lanes have lost their first deliveries, which had these places. They may have new ones.
+-- These lanes have lost their first deliveries, which had these sort orders. They may have new
+-- ones.
 create function goethe.unblock_behind(of_cursor bigint, of_lanes text[], places bigint[])
 returns void language plpgsql as $$
 begin

@@ -3,6 +3,8 @@
 --
 -- A range has the ids above `after`, up to and including `through`. `of_topics` is the name that a
 -- cursor has for its topics; see cursor-topics.sql.
+--
+-- The `team` of a cursor is the session that its workers share. It is null for a plain cursor.
 
 -- How many events these topics have between two ids. Sequences have no gaps, so this need not read
 -- the events.

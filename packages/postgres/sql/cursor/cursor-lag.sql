@@ -3,6 +3,8 @@
 -- An event is handled if its id is at most the cursor's `read_id` and it has no delivery; see
 -- cursors.sql. `updated_at` is 0 until a cursor has a position, and only the cursor of a consumer
 -- has a `team`.
+--
+-- The `team` of a cursor is the session that its workers share. It is null for a plain cursor.
 
 -- The dead letters that are settled, although the cursor of notes has not reached them. Other
 -- cursors have none.

@@ -55,7 +55,7 @@ end $$;
 
 -- Every change of events takes this lock, and holds it until its transaction ends. A transaction
 -- that also locks the row of a consumer must lock that row first. Afterwards, each committed event
--- has its place; see pending.sql.
+-- has its id; see pending.sql.
 create function goethe.lock_log() returns void language plpgsql as $$
 begin
   if not goethe.is_read_committed() then perform goethe.check_isolation(); end if;

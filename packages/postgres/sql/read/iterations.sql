@@ -3,10 +3,10 @@
 -- Four indexes give events in the order of their ids: by tag, by type, by topic, and the primary
 -- key (paths.sql). Statistics know nothing of single tags and topics, so the search goes in
 -- iterations. In each iteration, every index that could serve gets the same number of entries, and
--- the one that gets farthest with them wins. The search fetches its events, `fits` checks the rest,
--- and the next iteration goes on from there with more entries. So a search costs a small multiple
--- of what the best index would cost, and it looks only a little beyond the last event that it
--- returns.
+-- the one that gets farthest with them wins. Its `reach` is the last id that it has scanned, or
+-- null if it has got to the end. The search fetches its events, `fits` checks the rest, and the
+-- next iteration goes on from there with more entries. So a search costs a small multiple of what
+-- the best index would cost, and it looks only a little beyond the last event that it returns.
 --
 -- No index has the events of a prefix in order. Its topics take part once the iterations have cost
 -- as much as a look into each.

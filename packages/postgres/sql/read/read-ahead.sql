@@ -8,6 +8,8 @@
 --
 -- A search with such ids must find what it finds without them. src/read/search.int.test.ts compares
 -- readers and consumers of a prefix with a plain filter.
+--
+-- A `reach` is the last id that a scan has covered, in the direction of the search.
 
 -- How far all items get with `bound` entries of their best indexes; null if they get to the end.
 create function goethe.common_reach(
@@ -35,7 +37,7 @@ declare
   items goethe.search[] := goethe.items_of(search - 'prefix');
   topics text[];
   -- How far the other indexes get with as many entries as the list may have.
-  rival_reach bigint;
+  others_scanned_to bigint;
 begin
   reach := goethe.common_reach(items, after, through, bound, backwards);
   if reach is not null
@@ -52,13 +54,14 @@ begin
     return;
   end if;
   while reach is not null loop
-    if bound <= ids_max then rival_reach := reach; end if;
+    if bound <= ids_max then others_scanned_to := reach; end if;
     topics := goethe.topics_with(search->>'prefix', goethe.topics_worth(bound) + 1);
     if cardinality(topics) <= goethe.topics_worth(bound) then
       bound := least(bound, ids_max);
       ids := goethe.merged_entries('topic', topics, after, through, bound, backwards);
       -- A list is useless if another index gets as far.
-      if (backwards and ids[bound] >= rival_reach) or (not backwards and ids[bound] <= rival_reach)
+      if (backwards and ids[bound] >= others_scanned_to)
+        or (not backwards and ids[bound] <= others_scanned_to)
       then
         ids := null;
       else
@@ -123,24 +126,24 @@ language plpgsql as $$
 declare
   search jsonb := goethe.search_in(c.topics, c.query);
   items goethe.search[];
-  next_part goethe.ids_ahead;
+  next_row goethe.ids_ahead;
   next_ids text[];
 begin
   if coalesce(search->>'prefix', '') = '' then return search; end if;
-  select * into next_part
+  select * into next_row
   from goethe.ids_ahead
   where cursor = c.number and through_id > c.read_id
   order by through_id
   limit 1;
   -- The list does not reach the cursor's position, or the cursor has moved back before it.
-  if not found or next_part.after_id > c.read_id then
+  if not found or next_row.after_id > c.read_id then
     -- A consumer that is at most 256 events behind needs no list.
     perform
     from goethe.entries('log', '', c.read_id, mark, 257, false)
     offset 256;
     if not found then return search; end if;
     perform goethe.store_ids_ahead(c, search, mark);
-  elsif next_part.ids is null then
+  elsif next_row.ids is null then
     -- Searches are cheap in this part of the log.
     return search;
   end if;

@@ -1,5 +1,7 @@
--- Reads, and the positions at which they begin. Each function here sees events only up to the last
--- mark.
+-- Reads pages of events, finds the positions at which reads begin, and answers the poll with which
+-- a process learns of new events. `read` leaves the choice of an index to search.sql, and the order
+-- of time to periods.sql. Each function here sees events only up to the last mark, which is the id
+-- up to which they are durable.
 
 -- One page of events for each request, all from one snapshot.
 --
@@ -7,17 +9,17 @@
 -- page ends with the event that reaches `bytes_max`. `removal` is the number of the log's last
 -- removal. A reader passes it to its later pages, and `is_torn` then tells whether a removal has
 -- taken events that the reader has not reached. A reader that must get all events also passes
--- `checked`: the `removal` of its last page, and the id up to which it has got them. Trims then
--- tear nothing. Instead, `is_torn` ends with a JSON array of the later trims that reach into the
--- rest of the read, each with its topic, its first id and its last id.
+-- `checked`: the `removal` of its last page, and the id up to which it has got them. Trims then do
+-- not count as such a removal. Instead, `is_torn` ends with a JSON array of the later trims that
+-- reach into the rest of the read, each with its topic, its first id and its last id.
 --
 -- The order of time is that of the ids, unless the topics have events out of order. So the first
--- page of a read by time is an ordinary request, with the two places of its `period`. Only if the
--- topics have such events, the log goes by these places, and `through` begins with 'time:'. The
--- later pages then pass that id as their `time_mark`, so all of them show one moment. Two equal
--- places make the request a question: it gets its page only from topics that are in order. If a
--- period reaches back to 1970, `early_period` replaces it, because version 7 of the schema would
--- fail on earlier places. `floors` is a request of age-floors.sql.
+-- page of a read by time is an ordinary request, with the two sort keys that bound its `period`
+-- (time-tags.sql). Only if the topics have such events, the log goes by these keys, and `through`
+-- begins with 'time:'. The later pages then pass that id as their `time_mark`, so all of them show
+-- one moment. Two equal keys make the request a question: it gets its page only from topics that
+-- are in order. If a period reaches back to 1970, `early_period` replaces it, because version 7 of
+-- the schema would fail on earlier keys. `floors` is a request of age-floors.sql.
 create function goethe.read(requests jsonb)
 returns table (lines text, payloads text, bytes text, through text, removal text, is_torn text)
 language plpgsql stable with fixed plans as $$
@@ -75,7 +77,7 @@ begin
     end if;
     is_torn := null;
     if asked.removal < removal::bigint then
-      -- Only a removal since the reader's first page can have torn its read.
+      -- Only a removal since the reader's first page can have taken events that it has yet to read.
       s := jsonb_populate_record(null::goethe.search, asked.search);
       is_torn := (
         select 'yes'
@@ -179,7 +181,7 @@ $$;
 -- What the poll of a process wants to know: the last mark, the last id, the number of the last
 -- change without an event, and when the first scheduled event is due. `topics` are those with
 -- events above { after }; null if there are too many events to look at. Pending events raise the
--- last id, so that a process takes them for events without a mark, and has them placed.
+-- last id, so that a process takes them for events without a mark, and asks for their ids.
 create function goethe.news(request jsonb) returns jsonb
 language plpgsql stable with fixed plans as $$
 declare

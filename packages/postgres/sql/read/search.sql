@@ -12,6 +12,9 @@
 -- `ids_in_iterations` could serve any search. All other ways are fast paths, which must find what
 -- it finds; src/read/strategies.int.test.ts compares them. short-searches.sql has their
 -- conditions and their queries.
+--
+-- The `reach` of an index is the last id that a bounded scan of it has covered; see
+-- `farthest_path`.
 
 -- The first events with ids above `after`, up to and including `through`. Backwards, the last ones,
 -- newest first.

@@ -6,6 +6,9 @@
 --
 -- `c` is the row of the cursor, `w` that of the worker, and `d` a delivery. `r` is the row of
 -- `remote_deliveries` that gives its lease a number; see remote-workers.sql.
+--
+-- The `team` of a cursor is the session that all its workers share. A worker with another one is
+-- fenced.
 
 -- What a server needs to turn a failed delivery into a retry or a dead letter.
 create function goethe.describe_held(r goethe.remote_deliveries, d goethe.deliveries) returns jsonb

@@ -5,6 +5,9 @@
 -- `w` is the row of a worker, and `r` is a row of `remote_deliveries`, which gives one lease its
 -- number. That row goes when the program settles the delivery. If the lease ends in another way, it
 -- gets a `lost_at`. remote-steps.sql changes these rows.
+--
+-- The `team` of a cursor is the session that all its workers share. A worker with another one is
+-- fenced.
 
 -- The deliveries that a program has yet to settle. All those before `open_from` have ended.
 create function goethe.open_rows(w goethe.remote_workers) returns setof goethe.remote_deliveries

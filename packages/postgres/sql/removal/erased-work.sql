@@ -89,7 +89,7 @@ begin
           from goethe.lanes l
           where l.cursor = c.number
             and l.lane = own
-            -- The literal lies before all places.
+            -- The literal lies before each `place`.
             and l.place > case when d.blockers = 0 then d.place else -9223372036854775807 end
           order by l.place
           limit 1)

@@ -4,6 +4,8 @@
 -- A trim must not lock a cursor, and a move must not wait for a trim. So the trim writes into
 -- `losses`, together with the cursor's `moves`. The next move raises that number, and thus accepts
 -- the loss.
+--
+-- The `team` of a cursor is the session that its workers share. It is null for a plain cursor.
 
 -- Notes which events in a range of a topic the plain cursors have not handled. The caller holds
 -- the log's lock, and removes the events next.

@@ -65,8 +65,8 @@ begin
   return found;
 end $$;
 
--- Answers the places at which such deliveries may begin, each as { topic, fromId }: those among the
--- { starts }, or else one for each topic that has any.
+-- Answers the positions at which such deliveries may begin, each as { topic, fromId }: those among
+-- the { starts }, or else one for each topic that has any.
 create function goethe.topics_with_trimmed_jobs(request jsonb) returns jsonb
 language plpgsql stable with fixed plans as $$
 declare

@@ -293,7 +293,8 @@ begin
 end $$;
 
 -- Gives recurring events the earlier times that core's wrong-clock.ts has computed. Each of the
--- { moves } is [topic, key, place, time], and counts only while its event is at that place.
+-- { moves } is [topic, key, place, time], and counts only while `place` still names its event's
+-- occurrence.
 create function goethe.move_recurring(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare

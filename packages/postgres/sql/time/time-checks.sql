@@ -1,4 +1,7 @@
--- Checks the lists and the totals against the events, with the requests and answers of verify.sql.
+-- Checks the two structures that the log derives from its events out of order: the time lists
+-- (time-lists.sql) and the corrections of the histograms (time-totals.sql). Each check computes
+-- from the events what a page of rows should hold, and reports the differences. The requests and
+-- responses are those of verify.sql.
 
 -- The totals that the events of a topic give for a minute.
 create function goethe.true_totals(of_topic text, of_minute int, out count bigint, out bytes bigint)

@@ -9,8 +9,8 @@
 -- An entry with an `ordered_id` ends its page. The list of the log has a row for each entry,
 -- because the view `events_by_time` needs them in an index.
 
--- The entries of a list from one place up to, but without, another, in their order or backwards.
--- PostgreSQL inlines this, and reads only as many pages as the caller's limit needs.
+-- The entries of a list from one pair of time and id up to, but without, another, in their order or
+-- backwards. PostgreSQL inlines this, and reads only as many pages as the caller's limit needs.
 create function goethe.listed(
   of_list text, low_at bigint, low_id bigint, high_at bigint, high_id bigint, backwards boolean)
 returns table (at bigint, id bigint) language sql stable as $$

@@ -1,9 +1,14 @@
+-- Reads the time of an event from its tags, and converts between times and sort keys. PostgreSQL
+-- inlines these functions.
+--
 -- An event is out of order if its id is not in the millisecond of its time. Its last three tags are
 -- then hidden ones, which core's time-tags.ts describes: its run in the topic, its run in the log,
--- and its time. The table `tags` has no entries for them. PostgreSQL inlines these functions.
+-- and its time. A run is a series of consecutive events that are all out of order. The table `tags`
+-- has no entries for these tags.
 --
--- A place is a position in the order of time: the millisecond, and below it 64 bits for the id.
--- Before 1970, it is negative. `div` and `mod` round towards zero, so they get 2^110 added.
+-- A sort key orders events by time: it has the millisecond, and below it 64 bits for the id. The
+-- names of these functions and their parameters say `place` for it. Before 1970, it is negative.
+-- `div` and `mod` round towards zero, so they get 2^110 added.
 
 create function goethe.is_out_of_order(tags text[])
 returns boolean language sql immutable as $$
@@ -56,7 +61,7 @@ returns bigint language sql immutable as $$
     9223372036854775807)::bigint
 $$;
 
--- The first place that is not before a time. A time within a millisecond divides it by id.
+-- The first sort key that is not before a time. A time within a millisecond divides it by id.
 create function goethe.first_place_at(at numeric)
 returns numeric language sql immutable as $$
   select case
@@ -65,7 +70,7 @@ returns numeric language sql immutable as $$
     end
 $$;
 
--- The highest id that an event in order can have before a place.
+-- The highest id that an event in order can have before a sort key.
 create function goethe.last_id_before(place numeric)
 returns bigint language sql immutable as $$
   select case when place < 0 then -1 else goethe.time_in(place) - 1

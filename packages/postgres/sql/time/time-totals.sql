@@ -84,7 +84,7 @@ returns jsonb language plpgsql stable as $$
 declare
   interval_ns bigint := request->>'intervalNs';
   mark bigint := goethe.last_mark();
-  -- Core's places end in the year 2248, and no id is that late.
+  -- Core's sort keys end in the year 2248, and no id is that late.
   high bigint := least((request->>'through')::numeric + 1, 8796093022208000000);
   low bigint := least((request->>'after')::numeric + 1, high);
   first_minute int := goethe.minute_at(goethe.ms_of_time(low - 1)) + 1;

@@ -1,17 +1,20 @@
--- Events that have committed and have no place in the log yet. side-by-side.sql tells how they come
--- about.
+-- Pending events, which have committed and have no ids yet, so that no reader sees them.
+-- side-by-side.sql tells how they come about.
 --
--- Whoever takes the log's lock first gives all of them their places, so no other change has to know
--- of them. If nothing else changes, `mark_left_events` takes the lock. A process calls that for a
--- receipt, soon after its own transactions, when its poll finds events left, and when `is_behind`
--- tells that a read has missed one.
+-- Whoever takes the log's lock first assigns ids to all of them and moves them into the log, so no
+-- other change has to know of them. If nothing else changes, `mark_left_events` takes the lock. A
+-- process calls that for a receipt, soon after its own transactions, when its poll finds events
+-- left, and when `is_behind` tells that a read has missed one.
 --
--- A round lasts from one such placing to the next. Every look at `pending` begins at the current
+-- A round lasts from one such assignment to the next. Every look at `pending` begins at the current
 -- round, so it meets no dead rows, even while an old snapshot keeps them.
 --
 -- An export needs a snapshot without pending events, and on a replica it cannot ask for one. So
 -- after ten busy seconds, a round begins with a pause of 250 ms, in which transactions commit one
 -- by one and leave nothing pending.
+--
+-- The names of routines and keys say `place` for the assignment of ids. The `parts` of a pending
+-- append are what it adds to each of its topics.
 
 -- The first round is 0, and has no row.
 create function goethe.current_round()
@@ -119,8 +122,8 @@ returns boolean language sql stable as $$
 $$;
 
 -- Whether readers lack a committed event with one of these lock ids, and this connection can change
--- that. Null stands for all of them. The event is pending, or an append has placed it and has not
--- set its mark yet.
+-- that. Null stands for all of them. The event is pending, or an append has given it its id and has
+-- not set its mark yet.
 create function goethe.is_behind(of_keys int[])
 returns boolean language plpgsql stable with fixed plans as $$
 declare
@@ -137,7 +140,7 @@ begin
   order by round
   limit 1;
   if found then return goethe.may_place(); end if;
-  -- `after_id` was the last id of the log when the latest placing ended.
+  -- `after_id` was the last id of the log when the latest assignment of ids ended.
   if latest.round is null or latest.after_id <= goethe.last_mark() then return false; end if;
   -- After a TRUNCATE of only some tables, no mark might ever reach `after_id`.
   return goethe.last_id() > goethe.last_mark() and goethe.may_place();
@@ -155,8 +158,8 @@ begin
   return goethe.is_behind(case when not found then '{}'::int[] end);
 end $$;
 
--- Places the events that an ended process has left, when another one opens the log. The log must
--- open even if it is locked or damaged, so a failure leaves the events to a later call.
+-- Assigns ids to the events that an ended process has left, when another one opens the log. The log
+-- must open even if it is locked or damaged, so a failure leaves the events to a later call.
 create function goethe.place_on_opening(request jsonb)
 returns void language plpgsql set lock_timeout = '1s' as $$
 begin
@@ -166,9 +169,9 @@ exception when others then
   return;
 end $$;
 
--- Places the pending events if one of the transactions { xids } has ended. Answers { ended,
--- arePlaced }. With { roundMsMin }, it leaves a younger round alone, and also one that another such
--- call is about to end.
+-- Assigns ids to the pending events if one of the transactions { xids } has ended. Answers
+-- { ended, arePlaced }. With { roundMsMin }, it leaves a younger round alone, and also one that
+-- another such call is about to end.
 create function goethe.watch_commits(request jsonb)
 returns jsonb language plpgsql with fixed plans as $$
 declare

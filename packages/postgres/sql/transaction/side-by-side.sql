@@ -2,8 +2,8 @@
 -- flushes.
 --
 -- Such a transaction only shares the log's lock. It checks its conditions, and commits its appends
--- to `pending`, where they wait for their places (pending.sql). Its process has named the lock ids
--- of each append, which are the hashes of its topics and tags. The transaction shares each of these
+-- to `pending`, where they wait for their ids (pending.sql). Its process has named the lock ids of
+-- each append, which are the hashes of its topics and tags. The transaction shares each of these
 -- advisory locks, and takes those alone on which a condition depends. Requests, columns and
 -- parameters have the lock ids under the name `keys`.
 --
@@ -16,6 +16,8 @@
 --
 -- This way must store the same rows and refuse the same appends as `write`.
 -- src/append/short-ways.int.test.ts compares the two.
+--
+-- A part is what one append adds to one topic, with its conditions.
 
 -- The lock ids of a transaction, in ascending order, and those of the locks that it must hold
 -- alone. Both are null if it cannot commit side by side. A request that allows that has { keys:
@@ -51,11 +53,11 @@ end $$;
 
 -- Shares the log's lock, takes the given locks, and returns the current round. Returns null, and
 -- holds no lock, if the transaction needs the log's lock alone: to begin a span of history, to
--- place the pending events first, or during a pause.
+-- assign ids to the pending events first, or during a pause.
 create function goethe.lock_keys(all_keys int[], own_keys int[]) returns bigint
 language plpgsql as $$
 declare
-  -- This bounds the work of one placing, even if no process asks for it.
+  -- This bounds the work of one assignment of ids, even if no process asks for it.
   pending_max constant int := 256;
   latest goethe.pending_rounds;
   checked_at timestamptz;
@@ -79,7 +81,7 @@ begin
   limit 1;
   this_round := coalesce(latest.round, 0);
   checked_at := clock_timestamp();
-  -- A condition does not see pending events, so those with its lock ids must be placed first.
+  -- A condition does not see pending events, so those with its lock ids must get their ids first.
   select count(*) >= pending_max or bool_or(keys && own_keys)
   into must_place
   from goethe.pending

@@ -1,4 +1,7 @@
-/** Checks an append as every log does, and against the limits of one statement. */
+/**
+ * Checks an append before it joins the queue or a transaction: as every log does, and against the limits of one statement.
+ * A part is what one append adds to one topic, with its conditions. An `appendAll` has several parts.
+ */
 import {
   type AppendAllOptions,
   type AppendEntry,

@@ -1,4 +1,10 @@
-/** Turns the outcome of an append, as `write` in append.sql returns it, into receipts or an error. */
+/**
+ * Turns the outcome of an append, as `write` in append.sql returns it, into receipts or an error. If an idempotency key or
+ * a producer's sequence was used before, the database only reports that use. This file decides whether the append is a
+ * repetition, which gets its first receipts, or a conflict.
+ *
+ * A part is what one append adds to one topic, with its conditions. An `appendAll` has several parts.
+ */
 import {
   type AppendPart,
   AppendReceipt,

@@ -1,4 +1,10 @@
-/** Turns appends into the request and the payloads of `write` in append.sql. */
+/**
+ * Turns checked appends into the JSON request of `write` in append.sql. The payloads of all events go into one byte array
+ * beside it, and each event names its offset there.
+ *
+ * A part is what one append adds to one topic, with its conditions. An `appendAll` has several parts. The request lists the
+ * parts of all appends in a row, and `counts` says how many belong to each append.
+ */
 import {
   type AppendPart,
   futureTimeMsMax,
@@ -33,7 +39,7 @@ interface RequestOptions {
 interface AppendFacts {
   readonly isLookUp: boolean
   readonly hasKeys: boolean
-  readonly runs: ProducerRuns | undefined
+  readonly sequences: ProducerSequences | undefined
 }
 
 export function writeRequestOf(
@@ -50,7 +56,7 @@ export function writeRequestOf(
       // A call with an idempotency key and without events only looks the key up, whatever its conditions say.
       isLookUp: isKeyLookUp(parts),
       hasKeys: hasEventKeys(parts),
-      runs: parts[0]!.producer && new ProducerRuns(),
+      sequences: parts[0]!.producer && new ProducerSequences(),
     }
     for (const part of parts) rows.push(rowOfPart(part, payloads, facts, options))
   }
@@ -71,11 +77,11 @@ function withPlainDigest(parts: readonly AppendPart[]): readonly AppendPart[] {
   return [...parts, { ...parts[0]!, key: { ...key, digest: key.plainDigest } }]
 }
 
-/** The type `part` of append.sql. */
+/** The SQL type `part`, which steps/1/events.sql declares. */
 function rowOfPart(
   part: AppendPart,
   payloads: Payloads,
-  { isLookUp, hasKeys, runs }: AppendFacts,
+  { isLookUp, hasKeys, sequences }: AppendFacts,
   { nowMs, namesKeys }: RequestOptions,
 ): object {
   const { topic, attributes, producer, times, changes } = part
@@ -90,7 +96,7 @@ function rowOfPart(
     if (times !== undefined) row[7] = times[index] === undefined ? null : msOfTime(times[index])
     return row
   })
-  const run = runs?.add(part)
+  const sequence = sequences?.add(part)
   const mustExist = expect === 'exists'
   return {
     topic,
@@ -109,22 +115,22 @@ function rowOfPart(
     given_keys: namesKeys ? part.keys?.map(({ key }) => key) : undefined,
     producer: producer?.id,
     producer_sequence: producer?.sequence,
-    follows: run?.previous,
+    follows: sequence?.previous,
     forget_from: producer && producer.sequence - producerResultsMax,
-    forget_through: run?.forgetThrough,
+    forget_through: sequence?.forgetThrough,
     changes: changes && rowOfChanges(changes, payloads, shift, nowMs),
   }
 }
 
-/** The parts of one append that have the same topic and producer. */
-class ProducerRuns {
-  readonly #runs = new Map<string, { first: number; last: number }>()
+/** The first and the last sequence that each producer uses in each topic of one append. */
+class ProducerSequences {
+  readonly #ranges = new Map<string, { first: number; last: number }>()
 
   add({ topic, producer }: AppendPart): { previous: number | undefined; forgetThrough: number } {
     const { id, sequence, forgetEarlier } = producer!
     const name = `${topic}:${id}`
-    const { first = sequence, last: previous } = this.#runs.get(name) ?? {}
-    this.#runs.set(name, { first, last: sequence })
+    const { first = sequence, last: previous } = this.#ranges.get(name) ?? {}
+    this.#ranges.set(name, { first, last: sequence })
     // A repetition of this append needs the results of all its parts.
     const forgetThrough = Math.max(forgetEarlier ? first - 1 : -1, sequence - producerResultsMax)
     return { previous, forgetThrough }

@@ -1,4 +1,8 @@
-/** Turns a cursor into core's record. The tables list the events that are open, and the record those that are finished. */
+/**
+ * Turns a cursor into core's record, which is its form in an export. The tables list the events that are open, and the
+ * record those that are finished, so this file computes the one from the other. For one topic, the record has ranges of
+ * sequences. For several topics, it has spans, which are ranges of ids.
+ */
 import {
   type CursorRecord,
   type InheritedWork,
@@ -169,7 +173,7 @@ function finishedSpan(to: bigint, acknowledged: number): StoredSpan {
 
 function inheritedOf(row: ExportedCursor): InheritedWork | undefined {
   if (row.keptEnd !== null) {
-    // Core takes only the range of a waiting heir from this entry, so it excepts all topics.
+    // Core takes only the range from this entry of a cursor that waits to inherit, so it excepts all topics.
     const ranges = [{ from: 0n, toId: BigInt(row.keptEnd) }]
     return { sources: [], finished: [{ topics: row.topics, except: [row.topics], ranges }] }
   }
@@ -184,6 +188,6 @@ function inheritedOf(row: ExportedCursor): InheritedWork | undefined {
       ranges: ranges.map(([from, toId]) => ({ from: BigInt(from), toId: BigInt(toId) })),
     }))
   if (sources.length > 0) return { sources, finished }
-  // After a rollback, core looks for the heirs of a cursor only if its record has this field.
+  // After a rollback, core looks for those that have inherited from a cursor only if its record has this field.
   return row.hasHeir && row.updatedAt !== '0' ? { sources: [], finished: [] } : undefined
 }

@@ -1,4 +1,8 @@
-/** Writes the log as the frames of an export; see export.sql. */
+/**
+ * Writes the log as an export, in the format that all engines share. It reads one kind of record after the other from a
+ * single snapshot, page by page (export.sql), and passes them to core's `ExportWriter`. The SQL calls each kind a part.
+ * That format groups events into blocks and commits, which PostgreSQL does not store, so this file forms them.
+ */
 import {
   Block,
   type ByteSink,
@@ -246,18 +250,18 @@ function deletionOf(row: string): Deletion {
 
 /** A block has events of one topic with consecutive ids. */
 function blocksOf(events: readonly LogEvent[]): Block[] {
-  const runs: LogEvent[][] = []
+  const groups: LogEvent[][] = []
   let bytes = 0
   for (const event of events) {
-    const last = runs.at(-1)?.at(-1)
+    const last = groups.at(-1)?.at(-1)
     const size = event.payload.length + (event.attributes?.size ?? 0)
     bytes += size
     if (last?.topic === event.topic && last.id + 1n === event.id && bytes <= exportedBlockBytes) {
-      runs.at(-1)!.push(event)
+      groups.at(-1)!.push(event)
     } else {
-      runs.push([event])
+      groups.push([event])
       bytes = size
     }
   }
-  return runs.map((run) => new Block(run[0]!.topic, encodeEvents(run, {}), run))
+  return groups.map((group) => new Block(group[0]!.topic, encodeEvents(group, {}), group))
 }

@@ -1,4 +1,8 @@
-/** Turns core's record of a cursor into rows. The record has ranges of events, and `deliveries` needs each open one. */
+/**
+ * Turns core's record of a cursor into rows, as the reverse of export-cursors.ts. The record has ranges of events, and
+ * `deliveries` needs a row for each open one. So this file computes the ranges of open events, and the database finds the
+ * events in them.
+ */
 import {
   type CursorRecord,
   LogEvent,
@@ -67,7 +71,7 @@ function missedOf({ missedTo, queries }: CursorRecord): object | undefined {
 
 export function rowOfCursor(name: CursorName, record: CursorRecord): object {
   const { id, sequence, hold, ahead, acknowledged, inherited } = record
-  // An heir without a position only waits, and its one entry tells where its added topics start.
+  // A cursor without a position only waits to inherit, and its one entry tells where its added topics start.
   const waits = record.updatedAt === 0n && inherited !== undefined
   const lastRead = isNotes(name) ? sequence : lastReadOf(record)
   return {

@@ -1,4 +1,8 @@
-/** Takes the frames of an export into the log. import.sql tells the steps. */
+/**
+ * Takes an export into the log. Core's `readExport` decodes it into parts: a header, topics, commits of events, and records
+ * such as cursors. This file turns each part into rows, which `ImportSteps` sends in short transactions. import.sql tells
+ * the steps.
+ */
 import {
   type ExportHeader,
   type ExportPart,

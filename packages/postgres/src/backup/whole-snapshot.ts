@@ -12,11 +12,11 @@ import {
 import type { LogContext } from '../context.js'
 import type { Snapshot } from '../database/snapshot.js'
 
-/** A busy log has no pending event only for a moment after each placing, and during its short pauses. */
+/** A busy log has no pending event only for a moment after each assignment of ids, and during its short pauses. */
 const pauseMs = 5
 
 /**
- * Places the pending events until a snapshot has none. A process that may only read waits until another one has done
+ * Assigns ids to the pending events until a snapshot has none. A process that may only read waits until another one has done
  * that. It never needs two connections at once, because the pool may have only one.
  */
 export async function wholeSnapshot(
@@ -31,11 +31,11 @@ export async function wholeSnapshot(
   }
   for (;;) {
     const snapshot = await unlessGivenUp(database.snapshot(assertWanted), signal)
-    // After a partial restore, no process can place the events, and an export must still save the rest.
+    // After a partial restore, no process can assign the ids, and an export must still save the rest.
     if (isGoetheError(refusal, 'GOETHE_INVALID_STORE')) return snapshot
     if (await keepIfWhole(snapshot)) return snapshot
     if (performance.now() >= endMs) throw neverWhole(refusal)
-    if (refusal === undefined) refusal = await database.placing.tryToRun()
+    if (refusal === undefined) refusal = await database.idAssignment.tryToRun()
     else await database.pause(pauseMs)
   }
 }
@@ -68,10 +68,10 @@ async function keepIfWhole(snapshot: Snapshot): Promise<boolean> {
 function neverWhole(refusal: GoetheError | undefined): GoetheError {
   const advice =
     refusal === undefined
-      ? 'New ones came faster than this process could place them'
-      : 'This process cannot place them, so a process that may append must open the log'
+      ? 'New ones came faster than this process could give them ids'
+      : 'This process cannot give them ids, so a process that may append must open the log'
   const message =
-    `The export would lack committed events that have no place in the log yet. ${advice}. ` +
+    `The export would lack committed events that have no ids yet. ${advice}. ` +
     'A busy log makes room for an export every 10 seconds, so export again with a longer deadlineMs than that'
   return new GoetheError('GOETHE_UNAVAILABLE', message, { cause: refusal })
 }

@@ -1,4 +1,8 @@
-/** Replays and discards dead letters; see dead-letters.sql. */
+/**
+ * Replays and discards dead letters. The process reads the letters and decodes which consumer has given each one up.
+ * `settle_letters` of dead-letters.sql then hands them back or discards them, each at most once. To settle a letter is to
+ * do either.
+ */
 import {
   type DeadLetterAction,
   type DeadLetterOrigin,

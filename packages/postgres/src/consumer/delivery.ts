@@ -1,3 +1,8 @@
+/**
+ * The delivery that a program gets from a worker in its own process. It turns an ack, a nack or an extension into a
+ * settlement, which goes with the worker's next call. It also keeps the timer of the timeout, and aborts the signal if the
+ * lease is lost.
+ */
 import {
   DeliveryShell,
   type GoetheError,

@@ -23,7 +23,7 @@ export async function untilIdle(
     lifecycle.assertOpen()
     try {
       const { isIdle, isBehind, hasPassed, change } = await database.ask('consumer_rest', request)
-      if (isBehind && (await database.placing.tryToRun()) === undefined) {
+      if (isBehind && (await database.idAssignment.tryToRun()) === undefined) {
         watcher.poke()
         continue
       }

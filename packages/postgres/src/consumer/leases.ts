@@ -1,4 +1,8 @@
-/** Leases, and the ways in which an instance ends them; see settle.sql. */
+/**
+ * A lease is a worker's exclusive claim on an event, for a limited time. A settlement ends or extends it; see settle.sql.
+ * This file decodes leases, decides whether a failure leads to a retry or to a burial, which makes a dead letter, and
+ * encodes the settlements. The workers of this process and those of a server's clients share it.
+ */
 import {
   type GoetheError,
   LogEvent,

@@ -65,7 +65,10 @@ export class WorkerCalls {
     for (const { onEnd } of [...this.#sent, ...this.#unsent.values()]) onEnd?.(error)
   }
 
-  /** Sends the gathered settlements with the demand. One call must end before the next begins. */
+  /**
+   * Sends the gathered settlements with the demand. `team` is the session of the cursor that its workers share. One call
+   * must end before the next begins.
+   */
   async call(team: number, demand: Demand): Promise<Reply> {
     const context = this.#context
     const sent = (this.#sent = [...this.#unsent.values()])

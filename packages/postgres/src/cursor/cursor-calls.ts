@@ -1,4 +1,8 @@
-/** Sends the calls of a cursor to cursors.sql. Core's `CursorShell` checks them and keeps their order. */
+/**
+ * Sends the calls of a cursor to cursors.sql, and turns the refusals into errors. Core's `CursorShell` checks the calls and
+ * keeps their order. A session is the number that a reader gets when it takes the cursor over. A commit with an earlier
+ * session is refused, which fences the previous reader.
+ */
 import {
   type AbortSignalLike,
   type CheckedCursor,

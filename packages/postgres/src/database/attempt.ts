@@ -1,4 +1,8 @@
-/** One use of one connection of the pool, within a time limit. activity.ts tells how it notices a silent connection. */
+/**
+ * One use of one connection of the pool, within a time limit. An attempt waits for a connection, runs the work on it, and
+ * gives it back or discards it. A failure says whether a statement was sent, from which retries.ts tells whether it may
+ * have had an effect. activity.ts tells how it notices a silent connection.
+ */
 import { systemClock } from '@goethe/core/engine'
 import { type Activity, activityOf } from './activity.js'
 import { Borrowed, type Query } from './borrowed.js'

@@ -1,4 +1,8 @@
-/** A connection, from the moment when the pool gives it until it goes back or is closed. */
+/**
+ * A connection, from the moment when the pool gives it until it goes back or is closed. It marks each statement with a name
+ * by which another connection can find it, and notes when bytes last arrived. With these facts, the log can detect a silent
+ * connection, and cancel its statement.
+ */
 import { requestCancel } from './cancel-request.js'
 import { endsStatement, foreignDriver } from './failures.js'
 import type { PostgresConnection } from './pool.js'

@@ -1,4 +1,8 @@
-/** Turns the errors of PostgreSQL and of its driver into those of the log. */
+/**
+ * Classifies the errors of PostgreSQL, of poolers and of the driver, and turns them into those of the log. A refusal is an
+ * error that another attempt cannot fix, and the table below lists them by SQLSTATE. Any other error counts as temporary,
+ * so retries.ts repeats the call until its deadline.
+ */
 import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/basics'
 
 /** How long a caller should wait before it tries a call again that the log has given up. */

@@ -1,4 +1,8 @@
-/** Repeats the attempts of a call until one succeeds, the database refuses it, or its deadline has come. */
+/**
+ * Repeats the attempts of a call, with a growing pause, until one succeeds, the database refuses it, or its deadline has
+ * come. It remembers whether a write has reached the database without a response, because such a call must end with
+ * GOETHE_OUTCOME_UNKNOWN. attempt.ts makes one attempt.
+ */
 import { backoffMs } from '@goethe/core/engine'
 import { quietMs } from '../limits.js'
 import { type Attempt, type Failure, type Work, attempt } from './attempt.js'
@@ -44,12 +48,12 @@ export class Retries {
     assertWanted?: () => void,
     spareAfterMs?: number,
   ): Promise<Result> {
-    return this.#track(this.#attempts(kind, work, turn, assertWanted, spareAfterMs))
+    return this.#countAsRunning(this.#attempts(kind, work, turn, assertWanted, spareAfterMs))
   }
 
   /** Makes one attempt, and rejects with the driver's own error. */
   async once<Result>(work: Work<Result>): Promise<Result> {
-    const outcome = await this.#track(this.#attempt(this.#deadlineMs, work, quietMs))
+    const outcome = await this.#countAsRunning(this.#attempt(this.#deadlineMs, work, quietMs))
     if ('result' in outcome) return outcome.result
     throw outcome.error
   }
@@ -125,11 +129,12 @@ export class Retries {
     spareAfterMs?: number,
   ): Promise<Attempt<Result>> {
     const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs, turn, spareAfterMs)
-    if ('error' in outcome && outcome.discarded !== undefined) void this.#track(outcome.discarded)
+    if ('error' in outcome && outcome.discarded !== undefined)
+      void this.#countAsRunning(outcome.discarded)
     return outcome
   }
 
-  async #track<Result>(running: Promise<Result>): Promise<Result> {
+  async #countAsRunning<Result>(running: Promise<Result>): Promise<Result> {
     this.#running.add(running)
     try {
       return await running

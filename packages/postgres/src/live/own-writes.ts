@@ -2,6 +2,7 @@
 import { type AppendPart, isMatch, readsTopic } from '@goethe/core/engine'
 import type { Interest } from './interest.js'
 
+/** What one append has added to one topic. */
 export interface StoredPart extends Pick<AppendPart, 'topic' | 'attributes'> {
   readonly lastId: bigint
 }

@@ -177,12 +177,12 @@ export class Watcher {
       this.#end(waiter, { mark, after: waiter.after ?? mark, hasMatch: false, hasChange })
   }
 
-  /** Events that have had no mark or no place for a whole poll may belong to a process that has died. */
+  /** Events that have had no mark or no id for a whole poll may belong to a process that has died. */
   async #markLeftEvents(mark: bigint, lastId: bigint): Promise<void> {
     const isLeft = mark < this.#storedId && mark < lastId
     this.#storedId = lastId
     if (!isLeft) return
-    await this.#context.database.placing.run().then(
+    await this.#context.database.idAssignment.run().then(
       () => (this.#isDue = true),
       // A reader without the right to write leaves this to the next append.
       () => undefined,

@@ -34,7 +34,7 @@ export interface LogFacts {
   readonly id: string
   readonly intervalMs: number
   readonly durability: Durability
-  /** False if the process may only read. */
+  /** Whether the process may assign ids to pending events. False if it may only read. */
   readonly mayPlace: boolean
 }
 

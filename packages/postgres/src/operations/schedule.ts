@@ -60,7 +60,7 @@ export interface Plans {
   readonly plannedMs?: number
 }
 
-export type Move = readonly [topic: string, key: string, place: string, atMs: number]
+export type Move = readonly [topic: string, key: string, occurrence: string, atMs: number]
 
 export interface DueStep {
   readonly count: number

@@ -50,7 +50,7 @@ export interface SourceOptions {
   readonly backwards: boolean
   readonly follow: boolean
   readonly signal: AbortSignalLike | undefined
-  /** The places of a period. With `noPlaces`, the source ends at once if it `hasFoundTimes`. */
+  /** The sort keys that bound a period. With `emptyPeriod`, the source ends at once if it `hasFoundTimes`. */
   readonly period?: Places | undefined
   /** See `PageRequest`. */
   readonly expired?: boolean | undefined
@@ -65,6 +65,7 @@ export interface SourceOptions {
 }
 
 export class PageSource implements RangeSource<EventList> {
+  /** True once a removal has overtaken the read, so that its events may have a gap. */
   isTorn = false
   firstKeptId: bigint | undefined
   readonly #context: SourceContext
@@ -205,7 +206,7 @@ export class PageSource implements RangeSource<EventList> {
 
   /** Moves behind a page, and returns its events for the reader. */
   #take(page: Page): LogEvent[] {
-    const { events, isFull, through, removal, isTorn, isByTime } = page
+    const { events, isFull, through, removal, isOvertaken, isByTime } = page
     const loss = this.#lossIn(page)
     const { backwards, follow, period, onFirstPage } = this.#options
     if (isByTime) this.#timeOrder ??= new TimeOrder(period!, through, backwards)
@@ -216,7 +217,7 @@ export class PageSource implements RangeSource<EventList> {
     }
     this.#options.onPage?.(removal)
     this.#hasPage = true
-    this.isTorn ||= isTorn
+    this.isTorn ||= isOvertaken
     this.#isAtEnd = !isFull
     if (this.#timeOrder !== undefined) this.#timeOrder.pass(events)
     else if (isFull && backwards) this.#through = events.at(-1)!.id - 1n

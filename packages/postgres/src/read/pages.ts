@@ -1,4 +1,9 @@
-/** Fetches pages of events. Short reads that wait at the same time share a statement. */
+/**
+ * Fetches pages of events with `read` of read.sql, and decodes them. All reads and seeks of the log get their events here.
+ * Short reads that wait at the same time share a statement, and a read that may take long gets its own.
+ *
+ * A read by time has a period: a range of sort keys, each made of a millisecond and an id.
+ */
 import {
   type Clock,
   type LogEvent,
@@ -29,7 +34,7 @@ export interface PageRequest {
   readonly checked?: { readonly removal: string; readonly after: bigint } | undefined
   /** True if the page must not miss a pending event. */
   readonly isFirst?: boolean | undefined
-  /** For a read by time: the places by which the log goes if the topics have events out of order. */
+  /** For a read by time: the range of sort keys by which the log goes if the topics have events out of order. */
   readonly period?: Places | undefined
   /** The `through` of the reader's first page, if that `isByTime`. */
   readonly timeMark?: bigint | undefined
@@ -49,7 +54,8 @@ export interface Page {
   readonly isByTime: boolean
   /** See `read` in read.sql. */
   readonly removal: string
-  readonly isTorn: boolean
+  /** True if a removal since the reader's first page has taken events that the reader has not reached. */
+  readonly isOvertaken: boolean
   /** What trims have removed since the request's `checked`. */
   readonly trims: readonly (TrimmedSpan & { readonly topic: string })[]
 }
@@ -64,10 +70,10 @@ interface QueuedRead {
 const selection = '*, is_torn as torn from goethe.read($1)'
 
 /** A page with this period only asks whether its topics have events out of order. If so, it is empty. */
-export const noPlaces: Places = { low: 0n, high: 0n }
+export const emptyPeriod: Places = { low: 0n, high: 0n }
 
 const timePrefix = 'time:'
-const tornPrefix = 'yes'
+const overtakenPrefix = 'yes'
 
 export class Pages {
   readonly #database: Database
@@ -140,7 +146,7 @@ export class Pages {
 }
 
 function periodFields({ low, high }: Places): { period: string[]; early_period?: string[] } {
-  const period = [low, high].map((place) => String(higher(place, 0n)))
+  const period = [low, high].map((sortKey) => String(higher(sortKey, 0n)))
   return low > 0n && high > 0n ? { period } : { period, early_period: [String(low), String(high)] }
 }
 
@@ -164,8 +170,8 @@ function pageOf({ countMax }: PageRequest, row: Row): Page {
   const events = eventsOf(row['lines']!, row['payloads']!)
   const bytes = Number(row['bytes'] ?? 0)
   const through = row['through']!
-  const torn = row['torn'] ?? ''
-  const isTorn = torn.startsWith(tornPrefix)
+  const removed = row['torn'] ?? ''
+  const isOvertaken = removed.startsWith(overtakenPrefix)
   const isByTime = through.startsWith(timePrefix)
   return {
     events,
@@ -174,8 +180,8 @@ function pageOf({ countMax }: PageRequest, row: Row): Page {
     through: BigInt(isByTime ? through.slice(timePrefix.length) : through),
     isByTime,
     removal: row['removal']!,
-    isTorn,
-    trims: trimsOf(isTorn ? torn.slice(tornPrefix.length) : torn),
+    isOvertaken,
+    trims: trimsOf(isOvertaken ? removed.slice(overtakenPrefix.length) : removed),
   }
 }
 

@@ -1,4 +1,7 @@
-/** How far a read has come in the order of time. Only a read of topics with events out of order needs that. */
+/**
+ * How far a read has come in the order of time. Only a read of topics with events out of order needs that. It keeps the
+ * range of sort keys that is left, each of which is made of an event's millisecond and its id.
+ */
 import {
   type LogEvent,
   type Place,
@@ -14,8 +17,8 @@ export class TimeOrder {
   readonly #backwards: boolean
   readonly #mark: bigint
   #span: Places
-  /** The places of the last page, by the ids of their events. */
-  #places = new Map<bigint, Place>()
+  /** The sort keys of the last page, by the ids of their events. */
+  #sortKeys = new Map<bigint, Place>()
 
   /** All pages have the events up to the id `mark`, so no event that arrives during the read is among them. */
   constructor(span: Places, mark: bigint, backwards: boolean) {
@@ -24,7 +27,7 @@ export class TimeOrder {
     this.#backwards = backwards
   }
 
-  /** What the next page asks for. The rest of the read has no id up to `after`, so only a trim beyond it tears the read. */
+  /** What the next page asks for. The rest of the read has no id up to `after`, so a trim up to there is harmless. */
   get request(): Pick<PageRequest, 'after' | 'period' | 'timeMark'> {
     const after = higher(firstIdAt(this.#span.low) - aheadNsMax, 0n)
     return { after, period: this.#span, timeMark: this.#mark }
@@ -32,17 +35,17 @@ export class TimeOrder {
 
   pass(events: readonly LogEvent[]): void {
     if (events.length === 0) return
-    this.#places = new Map(events.map((event) => [event.id, placeOf(event)]))
+    this.#sortKeys = new Map(events.map((event) => [event.id, placeOf(event)]))
     this.#continueAt(placeOf(events.at(-1)!) + (this.#backwards ? -1n : 1n))
   }
 
   /** Goes back to an event of the last page. */
   rewind(id: bigint): void {
-    this.#continueAt(this.#places.get(id)!)
+    this.#continueAt(this.#sortKeys.get(id)!)
   }
 
-  #continueAt(place: Place): void {
+  #continueAt(sortKey: Place): void {
     const { low, high } = this.#span
-    this.#span = this.#backwards ? { low, high: place + 1n } : { low: place, high }
+    this.#span = this.#backwards ? { low, high: sortKey + 1n } : { low: sortKey, high }
   }
 }

@@ -14,7 +14,7 @@ export class CursorTimes {
     this.#elapsedMs = elapsedMsOf(clock)
   }
 
-  /** The time of a team's cursor is at least this, in nanoseconds. */
+  /** The time of a cursor is at least this, in nanoseconds. `team` is the session that its workers share. */
   earliest(team: number): string | undefined {
     const known = this.#byTeam.get(team)
     return (

@@ -1,4 +1,8 @@
-/** Takes the steps of one redaction or deletion. erasure.sql explains its stages. */
+/**
+ * Takes the steps of one erasure, which is a redaction or the deletion of a topic. Each step is a short transaction, and
+ * the database stores the progress, so any process can continue. erasure.sql explains the stages. A walk is the search for
+ * the events to redact, with the function that computes their redacted form.
+ */
 import {
   type CheckedRedaction,
   type RedactOptions,

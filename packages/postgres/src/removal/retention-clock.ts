@@ -1,4 +1,11 @@
-/** The time by which retention measures age, and the claim of a run. All processes share both; see retention.sql. */
+/**
+ * The time by which retention measures age, and the claim of a run, which is one pass of retention over the due topics. All
+ * processes share both in one row; see retention.sql.
+ *
+ * A clock that jumps ahead must not remove young events. So at each tick of its timer, a process compares the database's
+ * clock with the time that it has seen pass. Core's `RetentionTime` judges the difference, and this file loads and stores
+ * its state.
+ */
 import {
   RetentionTime,
   type StoredRetentionTime,

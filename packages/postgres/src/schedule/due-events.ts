@@ -1,6 +1,7 @@
 /**
- * Decides when this process appends due events. Its own appends and the watcher's polls tell it when the first one
- * is due, at no cost. Without those, it asks the database now and then. Its timers do not keep the process alive.
+ * Decides when this process appends due events. Its own appends and the watcher's polls tell it when the first one is due,
+ * at no cost. Without those, it asks the database now and then, which is called a look. A run appends the events that are
+ * due at its start; see due-steps.ts. Its timers do not keep the process alive.
  */
 import { elapsedMsOf, isGoetheError } from '@goethe/core/engine'
 import { reportFailure } from '../background-failures.js'

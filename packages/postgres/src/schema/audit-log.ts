@@ -1,4 +1,8 @@
-/** Finds what would stop an append, a worker or the upkeep although the log opens. It changes nothing. */
+/**
+ * Finds what would stop an append, a worker or the maintenance although the log opens: missing rights, routines, tables and
+ * triggers, and harmful policies or publications. It compares the catalog with the SQL of this release, and changes
+ * nothing. audit-findings.ts turns the result into advice.
+ */
 import type { Query } from '../database/attempt.js'
 import { inSchema } from '../database/schema-name.js'
 import { oldestUsableVersion, schemaVersion } from '../database/versions.js'
@@ -26,7 +30,7 @@ export interface LogAudit {
   columnsWithSamples: string[]
   /** A table that lacks rows, as after a partial restore. The log then refuses changes. */
   incompleteTable: string | undefined
-  /** The appends of transactions that committed over five seconds ago, and still have no place in the log. */
+  /** The appends of transactions that committed over five seconds ago, and whose events still have no ids. */
   leftAppends: number
 }
 

@@ -9,7 +9,7 @@ export interface AppendLocks {
   readonly all: string
   /** The lock ids on which a condition depends. They are among `all`. */
   readonly own: string
-  /** How long the process waits for the COMMIT, to have the events placed. */
+  /** How long the process waits for the COMMIT, to ask for the ids of the events. */
   readonly watchedMs: number
 }
 
@@ -26,8 +26,8 @@ export function locksOfAppend({ parts, bytes }: CheckedAppend): AppendLocks | un
 }
 
 /**
- * A producer's result and a given time need the place of the events. A scheduled event would appear before they have
- * one, and an export could then have one half of the transaction. Events with their own keys are skipped under the log's
+ * A producer's result and a given time need the ids of the events. A scheduled event would appear before they have
+ * those, and an export could then have one half of the transaction. Events with their own keys are skipped under the log's
  * lock, because a batch of them would need more locks than PostgreSQL has room for.
  */
 function needsLogAlone({ producer, time, times, keys, changes }: AppendPart): boolean {

@@ -1,4 +1,10 @@
-/** Turns the errors that transactions.sql raises in the application's transaction into those of the log. */
+/**
+ * Turns the errors that transactions.sql raises in the application's transaction into those of the log. The application
+ * gets them from its own driver or ORM, often wrapped, and perhaps long after the call that has caused them. So the error
+ * itself carries all that is needed to explain it.
+ *
+ * A part is what one append adds to one topic, with its conditions. An `appendAll` has several parts.
+ */
 import {
   type AppendPart,
   GoetheError,

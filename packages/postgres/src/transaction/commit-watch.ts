@@ -1,5 +1,5 @@
 /**
- * Has the events of this process's transactions placed soon after their COMMIT. The process does not see that
+ * Asks for the ids of the events of this process's transactions soon after their COMMIT. The process does not see that
  * statement, so it asks the database for as long as one of those transactions is open.
  */
 import { reportFailure } from '../background-failures.js'
@@ -62,7 +62,7 @@ export class CommitWatch {
     } catch (error) {
       // The watched transactions may hold all connections of the pool. The upkeep reports a real outage.
       if (isOutage(error)) return false
-      // After a refusal, the next append or the upkeep places the events.
+      // After a refusal, the next append or the maintenance assigns the ids.
       this.#untilMs.clear()
       await reportFailure(this.#context, error)
       return false

@@ -1,8 +1,11 @@
-/** Has the database place the pending events; see pending.sql. One call runs at a time, and later callers share the next. */
+/**
+ * Has the database assign ids to the pending events, which have committed and are not in the log yet; see pending.sql. One
+ * call runs at a time, and later callers share the next.
+ */
 import { GoetheError, isGoetheError } from '@goethe/core/engine'
 import { isOutage } from './outage.js'
 
-export class Placing {
+export class IdAssignment {
   readonly #call: () => Promise<void>
   /** The call that has not begun yet. */
   #next: Promise<void> | undefined
