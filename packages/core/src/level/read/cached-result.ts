@@ -18,10 +18,11 @@ const overheadBytes = 600
 export class CachedResult {
   readonly key: string
   readonly topic: string
-  /** A mark of the `RemovalFeed` at which the topic still had these events. */
+  /** The log's count of removals at which the topic still had these events. */
   mark: number
   /** The result lacks no event up to this id. */
   throughId = 0n
+  /** The last event of the result. */
   last: TopicPlace | undefined
   /** Such a result has no events. It stays in the cache so that later reads do not copy them again. */
   isTooLong = false
@@ -75,7 +76,7 @@ export class CachedResult {
 
   #append(blocks: readonly Block[], end: number): void {
     if (end > this.#bytes.length) {
-      // An append follows most loads, so the buffer gets room for more.
+      // An append follows most such reads, so the buffer gets room for more.
       const larger = new Uint8Array(Math.ceil(1.5 * end))
       larger.set(this.#bytes)
       this.#bytes = larger

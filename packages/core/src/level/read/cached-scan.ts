@@ -1,6 +1,9 @@
 /**
  * Returns the events of a cached result, scans the store for later ones, and adds those to the result. It asks the store
  * even if nothing was appended, so a store that has failed still refuses the read, and the event loop gets its turns.
+ *
+ * A result has the events of one topic that match a query, up to its `throughId`. If the topic has lost events since
+ * they were cached, the read begins again without the cache.
  */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import type { BlockRange } from '../../contract/format/block-range.js'

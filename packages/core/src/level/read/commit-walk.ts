@@ -1,7 +1,11 @@
 /**
- * Fills a page of the whole log, or of many topics. The event index leads to the `commits` entries, and those name the
- * topics of the next blocks. The entries and the index must agree on each block, so a missing one of either kind makes
- * the page fail.
+ * Fills a page (a short, synchronous read) of the whole log, or of many topics. An entry of the `commits` sublevel has
+ * the names of one commit's blocks: their topics and last ids. The store's event index leads to those entries, and so
+ * to the next blocks. The entries and the index must agree on each block, so a missing one of either kind makes the
+ * page fail.
+ *
+ * A method that gives up returns false or undefined, and the caller then scans. A result of null means that there is
+ * certainly no such entry or block.
  */
 import type { Block } from '../../contract/format/block.js'
 import type { CommitNames } from '../format/commit-names.js'
@@ -109,15 +113,15 @@ export class CommitWalk {
 
   #addBlock(topic: string, lastId: bigint, from: bigint, end: bigint): boolean {
     const page = this.#page
-    const block = this.#loneBlock(topic, lastId)
+    const block = this.#singleEventBlock(topic, lastId)
     if (block === null) return page.addTopics([topic], from, end)
     if (block === undefined || page.left > shortReadBlocksMax) return false
     const isWithin = !page.endsBefore(lastId) && (!page.read.reverse || lastId <= from)
-    return !isWithin || page.addLone(block)
+    return !isWithin || page.addSingleEvent(block)
   }
 
   /** The block that ends with this id; null if it has several events. */
-  #loneBlock(topic: string, lastId: bigint): Block | null | undefined {
+  #singleEventBlock(topic: string, lastId: bigint): Block | null | undefined {
     const cached = this.#cache.blockEndingAt(lastId)
     if (cached?.count === 1 && cached.topic === topic) return cached
     const found =
@@ -130,6 +134,7 @@ export class CommitWalk {
     return block
   }
 
+  /** The ids of merged blocks interleave, so the page must merge the topics of such an entry. */
   #addMerged(names: CommitNames, id: bigint, end: bigint): boolean {
     const topics = new Set<string>()
     for (let at = this.#page.read.reverse ? 0 : names.indexOf(id); at < names.count; at++) {

@@ -1,6 +1,6 @@
 /**
  * The event index of releases up to 0.13 lacks the keys of commits, and a read-only log keeps that index. The key
- * of a commit is mostly the id of its last block, so a page can guess it.
+ * of a commit is mostly the id of its last block, so a short read can guess it.
  */
 import type { CommitNames } from '../format/commit-names.js'
 import type { IndexedBlock } from '../store/event-index.js'

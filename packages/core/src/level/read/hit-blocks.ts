@@ -1,4 +1,8 @@
-/** Turns the hits of the event index into verified events. It reads a block by its key if a hit has no intact bytes. */
+/**
+ * Turns the hits of the store's event index into verified events. A hit has the ids of an event and of its block. It
+ * may also have bytes: those of the block, or an excerpt, which is a block with only that event. If a hit has no intact
+ * bytes, this reads the block by its key.
+ */
 import { Block } from '../../contract/format/block.js'
 import { BlockError } from '../../contract/format/block-error.js'
 import { BlockRange } from '../../contract/format/block-range.js'
@@ -28,8 +32,8 @@ export interface UnreadableBlock {
   readonly hitId: bigint
 }
 
-/** Hits in a row that one block serves. */
-interface Stretch {
+/** Consecutive hits that one block serves. */
+interface HitGroup {
   readonly topic: string
   readonly first: Hit
   last: Hit
@@ -51,7 +55,7 @@ export class HitBlocks {
     filter: TopicFilter,
     areBlocks: boolean,
   ): HitRanges | Promise<HitRanges> {
-    const stretches: Stretch[] = []
+    const groups: HitGroup[] = []
     const names: BlockName[] = []
     let count = 0
     let passed = 0
@@ -64,26 +68,26 @@ export class HitBlocks {
         passed++
         continue
       }
-      const before = stretches[stretches.length - 1]
+      const before = groups[groups.length - 1]
       if (before?.block === undefined && before?.last.blockId === hit.blockId) {
         before.last = hit
         continue
       }
       const block = blockOf(topic, hit.bytes, hit.blockId, hit.id)
       // The events of merged blocks of several topics interleave.
-      let key = block === undefined && topic !== filter ? placeOf(names, hit.blockId) : -1
+      let key = block === undefined && topic !== filter ? indexOfBlock(names, hit.blockId) : -1
       if (block === undefined && key < 0) {
         if (names.length === matchedBlocksAtATime) break
         key = names.push({ topic, lastId: hit.blockId }) - 1
       }
-      stretches.push({ topic, first: hit, last: hit, at: count, block, key })
+      groups.push({ topic, first: hit, last: hit, at: count, block, key })
     }
-    if (names.length === 0) return rangesOf(stretches, count, passed, areBlocks)
+    if (names.length === 0) return rangesOf(groups, count, passed, areBlocks)
     const keys = store.keyspaces.events.blockKeys(names)
     const take = (values: readonly (Uint8Array | undefined)[]): HitRanges => {
       const blocks = mapped(names, ({ topic, lastId }, at) => blockOf(topic, values[at], lastId))
-      for (const stretch of stretches) if (stretch.key >= 0) stretch.block = blocks[stretch.key]
-      return rangesOf(stretches, count, passed, areBlocks)
+      for (const group of groups) if (group.key >= 0) group.block = blocks[group.key]
+      return rangesOf(groups, count, passed, areBlocks)
     }
     const values = store.getNow(keys)
     return values === undefined ? store.getMany(keys).then(take) : take(values)
@@ -121,7 +125,7 @@ async function topicOf(store: Store, blockId: bigint): Promise<string | undefine
   return names?.find(({ lastId }) => lastId === blockId)?.topic
 }
 
-function placeOf(names: readonly BlockName[], id: bigint): number {
+function indexOfBlock(names: readonly BlockName[], id: bigint): number {
   return names.findIndex(({ lastId }) => lastId === id)
 }
 
@@ -143,13 +147,13 @@ function blockOf(
 }
 
 function rangesOf(
-  stretches: readonly Stretch[],
+  groups: readonly HitGroup[],
   count: number,
   passed: number,
   areBlocks: boolean,
 ): HitRanges {
   const ranges: BlockRange[] = []
-  for (const { topic, first, last, at, block } of stretches) {
+  for (const { topic, first, last, at, block } of groups) {
     const [low, high] = first.id < last.id ? [first.id, last.id] : [last.id, first.id]
     if (block === undefined || !isIndexedVersion(block, low, areBlocks ? first.length : undefined))
       return { ranges, count: at, passed, unreadable: { topic, lastId: first.blockId, hitId: low } }

@@ -1,4 +1,7 @@
-/** What this engine gives to reads by time, apart from its lists. */
+/**
+ * Gives the contract's reads by time what they need from this engine to read by id. `time-lists.ts` adds the index of
+ * the events whose times are out of order.
+ */
 import { beyondAllIds } from '../../contract/arguments/position.js'
 import type { Clock } from '../../contract/clock.js'
 import type { BlockRange } from '../../contract/format/block-range.js'

@@ -1,4 +1,7 @@
-/** Tells the entries of removed events from the others. One object serves one search, because it never looks again. */
+/**
+ * Tells the index entries of removed events from the others, by the lowest id that each topic still has. One object
+ * serves one search, because it never reads a topic's record again.
+ */
 import { beyondAllIds } from '../../contract/arguments/position.js'
 import { type TopicRecord, decodeTopicRecord } from '../../contract/format/topic-record.js'
 import type { TopicStates } from '../state/topic-state.js'

@@ -1,7 +1,7 @@
 /**
- * Reads the events that the label index has found. The index knows a block by the id of its last event, also
- * after the block has become a part of a merged one. Mostly one point read finds it; otherwise its commit
- * tells where it is.
+ * Reads the events that the label index, the index of types and tags, has found. The index knows a block by the id of
+ * its last event, also after the block has become a part of a merged one. Mostly one point read finds it. Otherwise its
+ * entry in `commits` has the name of the right block, which is its topic and its last id.
  */
 import type { Block } from '../../contract/format/block.js'
 import { BlockRange } from '../../contract/format/block-range.js'
@@ -44,7 +44,7 @@ export async function labelledBlocks(
   await read(context, all)
   // The others may have been merged or removed, even after their commit was read.
   for (let left = all.filter(isUnread); left.length > 0; left = left.filter(isUnread)) {
-    left = await rename(context, left)
+    left = await lookUpNames(context, left)
     await read(context, left)
   }
   return rangesOf(all)
@@ -87,7 +87,7 @@ async function read({ store }: LabelledContext, all: readonly Wanted[]): Promise
 }
 
 /** Takes the names from the commits. Returns the events that are in another block than expected. */
-async function rename(context: LabelledContext, all: readonly Wanted[]): Promise<Wanted[]> {
+async function lookUpNames(context: LabelledContext, all: readonly Wanted[]): Promise<Wanted[]> {
   const { store, filter } = context
   const entries = await commitsOf(store, all)
   const renamed: Wanted[] = []

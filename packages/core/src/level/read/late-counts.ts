@@ -1,4 +1,9 @@
-/** What a count by ids lacks for the events that are out of order. `time-totals.ts` explains the totals. */
+/**
+ * Corrects a histogram for the late events, whose times are out of order. The time index counts an event in the
+ * interval of its id, so a late one must move to the interval of its time. Stored totals have these corrections
+ * (`time-totals.ts`), except for the last commits. Each of those has a note, which lists its late events until a
+ * background job merges it into a section of the index.
+ */
 import type { HistogramBucket } from '../../contract/api/topic-api.js'
 import { type CheckedSelector, readsTopic } from '../../contract/arguments/position.js'
 import { dateOf } from '../../contract/clock.js'
@@ -20,7 +25,7 @@ import {
   totalsRange,
 } from '../times/time-totals.js'
 
-/** One part for each interval of the range that needs a correction. No write may change the view meanwhile. */
+/** One correction for each interval of the range that needs one. No write may change the view meanwhile. */
 export async function lateCounts(
   view: Store,
   times: StoredTimes,

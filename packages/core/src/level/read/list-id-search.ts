@@ -1,6 +1,10 @@
 /**
- * Finds the first id among the entries of one list. A list is sorted by time, so the search looks at each page in a span of
- * it, unless the directory tells that the page has no better id.
+ * Finds the first id among the entries of one time list within a range. Such a list has the events of the log, a topic,
+ * a type or a tag that are out of order. It is sorted by place, which is an event's millisecond and then its id.
+ *
+ * The entries of the last commits are in memory, in notes. Older ones are in sections, which are divided into pages.
+ * The ids in a range are not sorted, so the search looks at each of its pages, unless the section's directory tells
+ * that the page has no better id.
  */
 import { readsTopic } from '../../contract/arguments/position.js'
 import { type Place, type Span, idOfPlace, msOfPlace, placeAt } from '../../contract/time/places.js'

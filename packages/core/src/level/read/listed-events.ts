@@ -1,4 +1,8 @@
-/** Reads the events that some entries name. It reads each block once, and copies the events that are a small part of theirs, so they do not keep it in memory. */
+/**
+ * Reads the events that entries of the time lists name. Those lists index the events whose times are out of order, and
+ * an entry's `place` has the time and the id. This reads each block once. It copies the events that are a small part of
+ * their block, so that they do not keep it in memory.
+ */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import { type GoetheError, damagedRangeOf } from '../../contract/errors.js'
 import type { BlockRange } from '../../contract/format/block-range.js'
@@ -21,7 +25,7 @@ interface Wanted {
   readonly at: number
 }
 
-/** See `TimeLists.fetch`. */
+/** One result for each entry: its event, the error if that is damaged, or undefined if it was removed. */
 export async function fetchListed(
   readBlock: BlockReader,
   entries: readonly TimeEntry[],
@@ -56,20 +60,21 @@ function takeEvents(
   from: number,
   fetched: Fetched[],
 ): number {
-  const [indexes, places]: [number[], number[]] = [[], []]
+  const [indexes, entryIndexes]: [number[], number[]] = [[], []]
   let next = from
   for (; next < wanted.length && wanted[next]!.id <= block.lastId; next++) {
     const { id, at } = wanted[next]!
     const index = block.indexOf(id)
     if (id < firstId || block.idAt(index) !== id) continue
     indexes.push(index)
-    places.push(at)
+    entryIndexes.push(at)
   }
   const picked = block.pick(indexes)
   const bytes = picked.reduce((sum, { payload }) => sum + payload.length, 0)
   const events =
     block.isShared || heldShareMax * bytes < block.bytes.length ? ownEvents(picked) : picked
-  for (let number = 0; number < events.length; number++) fetched[places[number]!] = events[number]
+  for (let number = 0; number < events.length; number++)
+    fetched[entryIndexes[number]!] = events[number]
   return next
 }
 

@@ -1,6 +1,9 @@
 /**
- * Reads the blocks that may have an event that matches a query, in the order of the log or in
- * reverse. The label index tells which ones; readers then filter their events.
+ * Reads the blocks that may have an event that matches a query, in the order of the log or in reverse. The label index,
+ * the log's index of types and tags, tells which ones; readers then filter their events.
+ *
+ * The index returns spans. Most are a single block, which this scan fetches by its key. For a frequent label, a span is
+ * a whole range of the log, which another scan reads.
  */
 import { beyondAllIds } from '../../contract/arguments/position.js'
 import { BlockRange } from '../../contract/format/block-range.js'
@@ -29,7 +32,10 @@ export interface MatchScanOptions {
   reverse: boolean
   /** The most events that the reader needs. */
   limit: number | undefined
-  /** Undefined if no scan of keys can be cheaper. */
+  /**
+   * Adds up the work that has found no event, and tells when a scan of keys would be cheaper. Undefined if it never can
+   * be.
+   */
   cost: SearchCost | undefined
   /** Reads all blocks from an id on, or in reverse up to it. */
   scan(id: bigint): BlockScan
@@ -43,6 +49,7 @@ interface SpanScan {
 }
 
 export class MatchScan implements BlockScan {
+  /** The scan has no snapshot, so a concurrent trim can leave a gap in its result. */
   readonly mayTear = true
   readonly #options: MatchScanOptions
   #spans: BlockSpan[] = []

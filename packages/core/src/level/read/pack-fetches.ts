@@ -1,4 +1,7 @@
-/** Gets the packs for a scan in the order of the log. The store uncompresses the next ones meanwhile. */
+/**
+ * Gets the packs for a scan in the order of the log. A pack is a compressed copy of the blocks of many consecutive
+ * commits, and its span is the range of their ids. The store uncompresses the next ones meanwhile.
+ */
 import type { Block } from '../../contract/format/block.js'
 import { type IdSpan, decodePack } from '../format/pack.js'
 import { contentOfPack, packedThroughId, spanKey, spansFrom } from '../store/pack-entries.js'
@@ -15,7 +18,7 @@ export class PackFetches {
   #spans: IdSpan[] = []
   /** Where the search for further packs begins; undefined if there are none. */
   #searchId: bigint | undefined
-  /** The contents of the first spans. Their blocks would only give the garbage collector work until their turn. */
+  /** The contents of the first spans. They are decoded only when they are taken, to spare the garbage collector. */
   readonly #ahead: Promise<Uint8Array | undefined>[] = []
   #taken = 0
 

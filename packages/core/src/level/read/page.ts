@@ -1,6 +1,9 @@
 /**
- * Collects the events of one page, in the order of the read. It gives up if the page gets so long that a scan is faster.
- * After a method has returned false, the page is of no use.
+ * Collects the events of one page, which is a read with a small limit or an end, synchronously and in the order of the
+ * read. It gives up if the page gets so long that a scan is faster. After a method has returned false, the page is of
+ * no use.
+ *
+ * It merges its topics by their ids. A `TopicWalk` finds the blocks of one topic without waiting.
  */
 import { Block } from '../../contract/format/block.js'
 import { BlockRange } from '../../contract/format/block-range.js'
@@ -12,8 +15,8 @@ import type { TopicWalk } from './topic-walk.js'
 /** Returns undefined unless the state of the topic is at hand. */
 type OpenWalk = (topic: string) => TopicWalk | undefined
 
-/** A topic of a page. */
-interface Lane {
+/** One topic in the merge. */
+interface MergeInput {
   readonly walk: TopicWalk
   /** The sequence of its next event, and the number of its events up to the end of the read. */
   next: number
@@ -47,7 +50,7 @@ export class Page {
   }
 
   /** Takes a block of one event. It needs no state of its topic, because a trim deletes it. */
-  addLone(block: Block): boolean {
+  addSingleEvent(block: Block): boolean {
     this.ranges.push(new BlockRange(block, 0, 1))
     this.left--
     return (this.#bytes += block.bytes.length) <= pageBytesMax || this.left === 0
@@ -62,34 +65,37 @@ export class Page {
     const to = end === undefined || this.endsBefore(end) ? this.read.to : end
     // A scan of several topics costs more for each block than one of a single topic.
     this.#readsMax = shortReadBlocksMax * Math.min(topics.length, 4)
-    const lanes: Lane[] = []
+    const inputs: MergeInput[] = []
     for (const topic of topics) {
       const walk = this.#openWalk(topic)
-      const lane = walk && laneOf(walk, from, to, reverse)
-      if (lane === undefined) return false
-      if (lane.left > 0) lanes.push(lane)
+      const input = walk && inputOf(walk, from, to, reverse)
+      if (input === undefined) return false
+      if (input.left > 0) inputs.push(input)
     }
-    while (this.left > 0 && lanes.length > 0) {
-      if (lanes.length > 1 && !(bringForward(lanes, 0, reverse) && bringForward(lanes, 1, reverse)))
+    while (this.left > 0 && inputs.length > 0) {
+      if (
+        inputs.length > 1 &&
+        !(bringForward(inputs, 0, reverse) && bringForward(inputs, 1, reverse))
+      )
         return false
-      if (!this.#take(lanes[0]!, lanes.length, lanes[1]?.id)) return false
-      if (lanes[0]!.left === 0) lanes.shift()
+      if (!this.#take(inputs[0]!, inputs.length, inputs[1]?.id)) return false
+      if (inputs[0]!.left === 0) inputs.shift()
     }
     return true
   }
 
-  /** Takes the next events of a lane that share a block, up to another topic's event with the id `end`. */
-  #take(lane: Lane, lanes: number, end: bigint | undefined): boolean {
+  /** Takes the next events of a topic that share a block, up to another topic's event with the id `end`. */
+  #take(input: MergeInput, inputs: number, end: bigint | undefined): boolean {
     const { reverse, match, limit = Infinity } = this.read
-    const { walk, next } = lane
-    const needed = Math.min(Math.ceil(this.left / lanes), lane.left)
+    const { walk, next } = input
+    const needed = Math.min(Math.ceil(this.left / inputs), input.left)
     if (needed > 1 && needed * loneBlockBytes(walk.state) > pageBytesMax) return false
-    const countMax = Math.min(match === undefined ? this.left : Infinity, lane.left)
-    let { block } = lane
+    const countMax = Math.min(match === undefined ? this.left : Infinity, input.left)
+    let { block } = input
     if (block === undefined || next < block.firstSequence || next > block.lastSequence) {
       const found = walk.blockWith(next, needed, reverse)
       if (found === undefined) return false
-      block = lane.block = forReader(found, countMax)
+      block = input.block = forReader(found, countMax)
       this.#bytes += block.bytes.length
     }
     const index = next - block.firstSequence
@@ -103,28 +109,28 @@ export class Page {
     if (range.count > this.left) range = reverse ? range.last(this.left) : range.first(this.left)
     if (range.count > 0) this.ranges.push(range)
     this.left -= range.count
-    lane.id = undefined
-    lane.next += reverse ? -passed.count : passed.count
-    lane.left -= passed.count
+    input.id = undefined
+    input.next += reverse ? -passed.count : passed.count
+    input.left -= passed.count
     const hasRead = walk.reads > 0
     this.#reads += walk.reads
     walk.reads = 0
-    if (this.left === 0 || (lanes === 1 && lane.left === 0)) return true
+    if (this.left === 0 || (inputs === 1 && input.left === 0)) return true
     // The page stays in memory as a whole, and a scan reads many blocks faster.
     const blocks = Math.max(needed - passed.count, 0) / block.count
     if (this.#bytes + blocks * block.bytes.length > pageBytesMax) return false
-    if (hasRead && this.#reads + blocks * lanes > this.#readsMax) return false
+    if (hasRead && this.#reads + blocks * inputs > this.#readsMax) return false
     // The label index finds a rare type faster.
     return match === undefined || this.#bytes * limit <= smallStepBytes * (limit - this.left + 1)
   }
 }
 
-function laneOf(
+function inputOf(
   walk: TopicWalk,
   from: bigint | number,
   to: bigint | undefined,
   reverse: boolean,
-): Lane | undefined {
+): MergeInput | undefined {
   const { trimmed, lastSequence } = walk.state
   let next: number | undefined
   if (typeof from === 'bigint') next = reverse ? lastUpTo(walk, from) : walk.sequenceFrom(from)
@@ -146,24 +152,30 @@ export function lastUpTo(walk: TopicWalk, id: bigint): number | undefined {
   return isFirst && walk.idOf(next) === undefined ? undefined : next - 1
 }
 
-/** Moves the lane with the next event among those from `place` on to that place. Returns false if an id is in doubt. */
-function bringForward(lanes: Lane[], place: number, reverse: boolean): boolean {
-  for (let at = place; at < lanes.length; at++) {
-    const lane = lanes[at]!
-    if ((lane.id ??= lane.walk.idOf(lane.next)) === undefined) return false
-    const best = lanes[place]!
-    if (reverse ? lane.id <= best.id! : lane.id >= best.id!) continue
-    lanes[at] = best
-    lanes[place] = lane
+/**
+ * Among the inputs from index `slot` on, swaps the one with the next event to that index. Returns false if an id cannot
+ * be found without waiting.
+ */
+function bringForward(inputs: MergeInput[], slot: number, reverse: boolean): boolean {
+  for (let at = slot; at < inputs.length; at++) {
+    const input = inputs[at]!
+    if ((input.id ??= input.walk.idOf(input.next)) === undefined) return false
+    const best = inputs[slot]!
+    if (reverse ? input.id <= best.id! : input.id >= best.id!) continue
+    inputs[at] = best
+    inputs[slot] = input
   }
   return true
 }
 
-/** A block keeps its attributes and all its events once it has decoded them, and the cache has no room for that. */
+/**
+ * A block keeps its attributes and all its events once it has decoded them, and the cache has no room for that. So a
+ * reader that would decode them in a cached block gets a temporary one with the same bytes.
+ */
 export function forReader(block: Block, countMax: number): Block {
   if (!block.isShared || block.count === 1) return block
   if (countMax < block.count && !block.hasAttributes) return block
-  const passing = new Block(block.topic, block.bytes)
-  passing.isShared = true
-  return passing
+  const temporary = new Block(block.topic, block.bytes)
+  temporary.isShared = true
+  return temporary
 }

@@ -1,4 +1,7 @@
-/** Puts the events of several topics in the order of the log. Their blocks overlap if they were merged. */
+/**
+ * Puts the events of several topics in the order of the log. A block as it was appended has consecutive ids. But a
+ * merged block joins several of those, so other topics' events may lie between its own, and its range must be split.
+ */
 import { BlockRange } from '../../contract/format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
 import { PriorityQueue } from '../priority-queue.js'
@@ -15,7 +18,7 @@ export function inReadOrder(names: BlockName[], reverse: boolean): BlockName[] {
   return names.sort((one, other) => (neededAt(one, false) < neededAt(other, false) ? -1 : 1))
 }
 
-/** Events that were read and wait for their turn. */
+/** Buffers the events that were read until all earlier ones are known. */
 export class RangeOrder {
   readonly #reverse: boolean
   #ranges: BlockRange[] = []

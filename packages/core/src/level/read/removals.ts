@@ -1,6 +1,12 @@
 /**
- * Tells whether topics have lost events, so that a kept state or a cached result can be used again. It stores
- * nothing, and listens to the store only after the first question.
+ * Tells whether topics have lost events, so that a folded state or a cached result can be used again. It stores
+ * nothing, and listens to the store only after the first question. It answers in two ways:
+ *
+ * - Within this process, `mark` returns a count of removals, and `hasSince` tells whether later ones concern some
+ *   topics.
+ * - For a state that is kept elsewhere, `versionOf` returns a text that changes with each removal from its topics.
+ *
+ * An erasure is a redaction or the deletion of a topic. A trim is a removal too, but no erasure.
  */
 import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
 import { contentHash } from '../../contract/format/content-hash.js'
@@ -60,6 +66,7 @@ export class Removals implements RemovalFeed {
     this.#logId = logId
   }
 
+  /** False if a read may have seen a removal that the store has not reported yet. */
   get isSettled(): boolean {
     return !this.#store.mayHideTrim
   }
@@ -80,7 +87,10 @@ export class Removals implements RemovalFeed {
     if (this.#store.isDeleting) await this.#store.written()
   }
 
-  /** Returns `redactions.name`; see `Version` and `Completeness`. It covers each removal that a read has met before the call. */
+  /**
+   * Returns the hash of the redactions, a dot, the version's name, and whether the topics still have all their events.
+   * It covers each removal that a read has met before the call.
+   */
   async versionOf(topics: CheckedTopics, facts: TopicFacts): Promise<string> {
     this.mark()
     await this.settle()

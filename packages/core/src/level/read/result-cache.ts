@@ -1,10 +1,12 @@
 /**
- * Keeps the results of repeated loads, so that the next load reads only the events that came since.
+ * Keeps the results of repeated loads, so that the next load reads only the events that came since. A load is a forward
+ * read that wants all events of a topic or of a query, as a command does.
  *
- * Appends never make a result wrong, because it covers only the events up to its `throughId`. Only removals do. So a result
- * follows the rule of the kept states of `decide`: it counts only if the `RemovalFeed` is settled, and knows of no
- * removal from its topic since its mark. The feed of a cluster's member or of a bucket's replica is never settled,
- * so those cache nothing.
+ * Appends never make a result wrong, because it covers only the events up to its `throughId`. Only removals do. The
+ * `RemovalFeed` counts those, and a result has that count as its mark. Like a state that `decide` keeps, a result is
+ * valid only if the feed knows of no removal from its topic since the mark, and is settled: no read can have seen a
+ * removal that it does not know yet. The feed of a cluster's member or of a bucket's replica is never settled, so those
+ * cache nothing.
  */
 import { textOfQuery } from '../../contract/arguments/event-match.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'

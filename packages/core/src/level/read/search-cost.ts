@@ -1,7 +1,8 @@
 /**
- * Both indexes list the events with a label in the whole log, so a search in some topics passes those of all others.
- * Once that has cost more than a scan of the wanted topics would, the read goes on with such a scan. So a query costs
- * at most about twice as much as the cheaper of the two ways. All costs are estimates, in bytes to read.
+ * Decides when a query should stop searching an index. Both the event index and the label index list the events with a
+ * type or a tag in the whole log, so a search in some topics passes the entries (postings) of all others. Once that has
+ * cost more than a scan of the wanted topics would, the read goes on with such a scan. So a query costs at most about
+ * twice as much as the cheaper of the two ways. All costs are estimates, in bytes to read.
  */
 import type { TopicState } from '../state/topic-state.js'
 import { scannedTopicBytes } from './tuning.js'

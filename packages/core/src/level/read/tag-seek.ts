@@ -1,7 +1,13 @@
 /**
- * Answers a seek by time with a tag in one synchronous step, as `pages.ts` does for a seek by id. It compares the nearest
- * entry of the tag's list with the nearest posting of an event in order, and reads only the winner. Both indexes may name
- * too many events, but never too few. At any doubt, the result is undefined, and the caller merges as usual.
+ * Answers a seek by time with a tag in one synchronous step, as `pages.ts` does for a seek by id. Two indexes have a
+ * candidate:
+ *
+ * - The tag's time list has the events whose times are out of order, sorted by place: the millisecond, and then the id.
+ *   Its last entries are in memory (`notedList`), and older ones in the pages of stored sections.
+ * - The store's event index has a posting for each tag of an event, sorted by id. It finds the events in order.
+ *
+ * The seek compares the nearest of each, and reads only the winner. Both indexes may name too many events, but never
+ * too few. At any doubt, the result is undefined, and the caller merges as usual.
  */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import { isMatch } from '../../contract/arguments/event-query.js'
@@ -31,6 +37,7 @@ interface SeekContext {
   readonly store: Store
   readonly states: TopicStates
   readonly times: StoredTimes
+  /** The millisecond before which a topic's retention hides its events; undefined if it hides none. */
   readonly floorOf: (record: TopicRecord | undefined) => number | undefined
 }
 

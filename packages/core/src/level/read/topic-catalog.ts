@@ -1,3 +1,4 @@
+/** Lists the topics of a log, and describes one from its state: its first and last event, its count and its bytes. */
 import type { TopicDescription } from '../../contract/api/topic-api.js'
 import { dateOf } from '../../contract/clock.js'
 import { damagedRangeOf, topicNotFoundError } from '../../contract/errors.js'
@@ -40,7 +41,7 @@ export async function existingTopic(states: TopicStates, topic: string): Promise
   return state
 }
 
-/** It takes all times from the ids. */
+/** Takes all times from the ids. The caller corrects them if the topic has events whose times are out of order. */
 export async function describeTopic(store: Store, state: TopicState): Promise<TopicDescription> {
   const { topic, lastId, lastSequence, bytes, trimmed } = state
   // A trim or an append may come before this read. The count follows the read, so that a caller sees no gap.

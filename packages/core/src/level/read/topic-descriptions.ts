@@ -23,9 +23,10 @@ const attemptsMax = 8
 export class TopicDescriptions {
   readonly #store: Store
   readonly #states: TopicStates
+  /** The index of the events whose times are out of order. */
   readonly #lists: TimeLists
   readonly #positions: Positions
-  /** The topics that were asked for in this turn. */
+  /** The topics that wait for a shared scan, which begins in the next microtask. */
   #next: { topics: Set<string>; found: Promise<Map<string, TopicState>> } | undefined
 
   constructor(store: Store, states: TopicStates, lists: TimeLists, positions: Positions) {
@@ -61,10 +62,10 @@ export class TopicDescriptions {
   }
 
   /** Resolves with false if a trim has removed the event meanwhile. A damaged one keeps the time of its id. */
-  async #setTime(topic: string, place: EventPlace): Promise<boolean> {
+  async #setTime(topic: string, described: EventPlace): Promise<boolean> {
     try {
-      const event = await this.#positions.readOne(topic, place.id)
-      if (event !== undefined) place.time = event.time
+      const event = await this.#positions.readOne(topic, described.id)
+      if (event !== undefined) described.time = event.time
       return event !== undefined
     } catch (error) {
       if (isGoetheError(error, 'GOETHE_CORRUPT')) return true

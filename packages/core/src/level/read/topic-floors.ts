@@ -1,4 +1,7 @@
-/** Implements `TimeSource.floorsOf`. */
+/**
+ * Computes the floors of topics. A trim removes only the start of a topic, so events whose times are out of order can
+ * outlast the age of its retention. The floor is the millisecond before which reads by time leave those out.
+ */
 import type { TopicRecord } from '../../contract/format/topic-record.js'
 import type { RetentionTime } from '../../contract/removal/retention-time.js'
 import { mergedTopicsMax } from '../../contract/tuning.js'

@@ -1,6 +1,7 @@
 /**
- * Remembers where a scan is in each topic. A Map of many names would take a tenth of a replay's time, so this
- * table knows a topic only by a hash of 64 bits. Its seeds are random, so that no two names always collide.
+ * Remembers the last event that a scan has read in each topic, so that it notices gaps. A Map of many names would take
+ * a tenth of a replay's time, so this hash table with open addressing knows a topic only by a hash of 64 bits. Its
+ * seeds are random, so that no two names always collide.
  */
 import type { Block } from '../../contract/format/block.js'
 import type { TopicPlace } from './topic-scan.js'
@@ -27,7 +28,9 @@ export class TopicPlaces {
     this.size = 0
   }
 
-  /** Moves behind a block. Returns the earlier place in its topic if the block does not follow it. */
+  /**
+   * Records a block as read. If it does not continue its topic's sequences, returns the event that was read before it.
+   */
   pass(
     block: Pick<Block, 'topic' | 'firstSequence' | 'lastSequence' | 'lastId'>,
   ): TopicPlace | undefined {

@@ -1,7 +1,11 @@
 /**
- * Finds the events of one topic without waiting, in the cache or through the event index. An object serves a single
- * synchronous call, so it sees the log at one moment. Its caller turns an id into a sequence, and then asks for
- * sequences. Those have no gaps, so they prove that nothing is left out. At any doubt, a method returns undefined.
+ * Finds the events of one topic without waiting, in the block cache or through the store's event index. It serves seeks
+ * and short reads. An object serves a single synchronous call, so it sees the log at one moment. Its caller turns an id
+ * into a sequence, and then asks for sequences. Those have no gaps, so they prove that nothing is left out. At any
+ * doubt, a method returns undefined, and the caller scans instead.
+ *
+ * The ids of a block are consecutive, unless it was merged from small blocks. A large block has slices, which can be
+ * read and verified alone; an edge is the boundary between two of them.
  */
 import { Block } from '../../contract/format/block.js'
 import { type SliceEdge, readSlice } from '../format/block-slices.js'
@@ -60,10 +64,10 @@ export class TopicWalk {
   blockWith(sequence: number, needed: number, reverse: boolean): Block | undefined {
     const stored = this.#storedWith(sequence)
     if (stored === undefined || stored instanceof Block) return stored
-    if (!stored.hasSlices) return this.#whole(stored)
+    if (!stored.hasSlices) return this.#readWhole(stored)
     if (has(this.#slice, sequence)) return this.#slice
     if (has(this.#earlierSlice, sequence)) return this.#earlierSlice
-    if (this.#cache.wantsWhole(this.state)) return this.#whole(stored)
+    if (this.#cache.wantsWhole(this.state)) return this.#readWhole(stored)
     const { lastId, count } = stored
     const at = sequence - (stored.lastSequence - count + 1)
     const from = reverse ? Math.max(at + 1 - needed, 0) : at
@@ -71,7 +75,7 @@ export class TopicWalk {
     const index = this.#store.eventIndex!
     const highId = stored.isMerged ? lastId : lastId - BigInt(count - from)
     const start = index.edgeOf(stored, highId, from, true)
-    return this.#read(stored, start, start && index.edgeOf(stored, start.id + 1n, to, false))
+    return this.#readSlice(stored, start, start && index.edgeOf(stored, start.id + 1n, to, false))
   }
 
   /** `nearId` tells which block to look at. */
@@ -80,7 +84,7 @@ export class TopicWalk {
     if (id > state.lastId) return state.lastSequence + 1
     if (id <= firstKeptId(state)) return state.trimmed.sequence + 1
     const cached = this.#cache.blockAt(state.topic, id)
-    const stored = cached === undefined ? this.#lookUp(nearId, false) : this.#keep(cached)
+    const stored = cached === undefined ? this.#lookUp(nearId, false) : this.#remember(cached)
     if (stored === undefined) return undefined
     if (!stored.isMerged)
       return (
@@ -94,21 +98,21 @@ export class TopicWalk {
 
   /** The part of a merged block that has its first event from an id on. */
   #blockAt(stored: IndexedBlock, id: bigint): Block | undefined {
-    if (!stored.hasSlices) return this.#whole(stored)
+    if (!stored.hasSlices) return this.#readWhole(stored)
     const slice = this.#slice
     if (slice !== undefined && slice.firstId <= id && id <= slice.lastId) return slice
-    if (this.#cache.wantsWhole(this.state)) return this.#whole(stored)
+    if (this.#cache.wantsWhole(this.state)) return this.#readWhole(stored)
     const index = this.#store.eventIndex!
     const end = index.edgeOf(stored, id, 1, false)
-    return this.#read(stored, end && index.edgeOf(stored, end.id - 1n, end.index, true), end)
+    return this.#readSlice(stored, end && index.edgeOf(stored, end.id - 1n, end.index, true), end)
   }
 
   #storedWith(sequence: number): Stored | undefined {
     const near = this.#near
     if (has(near, sequence)) return near
-    if (has(this.#earlier, sequence)) return this.#keep(this.#earlier!)
+    if (has(this.#earlier, sequence)) return this.#remember(this.#earlier!)
     const cached = this.#cache.blockWith(this.state.topic, sequence)
-    if (cached !== undefined) return this.#keep(cached)
+    if (cached !== undefined) return this.#remember(cached)
     let found: Stored | undefined
     if (near?.lastSequence === sequence - 1) found = this.#lookUp(near.lastId + 1n, false)
     else if (near !== undefined && near.lastSequence - near.count === sequence)
@@ -145,18 +149,18 @@ export class TopicWalk {
     // The index learns of a write before the log does.
     if (!found || found.lastId > this.state.lastId) return undefined
     if (found.lastId === this.#near?.lastId) return this.#near
-    if (found.lastId === this.#earlier?.lastId) return this.#keep(this.#earlier)
-    this.#keep(found)
-    return found.count > 0 ? found : this.#whole(found)
+    if (found.lastId === this.#earlier?.lastId) return this.#remember(this.#earlier)
+    this.#remember(found)
+    return found.count > 0 ? found : this.#readWhole(found)
   }
 
-  #keep(stored: Stored): Stored {
+  #remember(stored: Stored): Stored {
     if (stored !== this.#near) this.#earlier = this.#near
     return (this.#near = stored)
   }
 
   /** Reads the block that `#near` stands for. */
-  #whole(stored: IndexedBlock): Block | undefined {
+  #readWhole(stored: IndexedBlock): Block | undefined {
     const { state } = this
     const cached = this.#cache.blockWith(state.topic, stored.lastSequence)
     if (cached !== undefined) return (this.#near = cached)
@@ -167,7 +171,7 @@ export class TopicWalk {
     return block
   }
 
-  #read(
+  #readSlice(
     stored: IndexedBlock,
     start: SliceEdge | undefined,
     end: SliceEdge | undefined,

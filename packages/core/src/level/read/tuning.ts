@@ -1,4 +1,10 @@
-/** Sizes and delays of reads. Any release may change them, unlike those in the contract's `limits.ts`. */
+/**
+ * Sizes and delays of reads. Any release may change them, unlike those in the contract's `limits.ts`.
+ *
+ * A page is a read with a small limit or an end, which needs no iterator. A load is a forward read that wants all
+ * events of a topic or of a query. The event index is the store's own index of blocks and tags, and the label index is
+ * the log's index of types and tags.
+ */
 
 /** To fetch and decode a block costs about as much as to read this many more bytes. */
 export const blockCostBytes = 1024
@@ -66,7 +72,10 @@ export const scannedTopicBytes = 8 * 1024
 /** Larger blocks are not merged: for them, a key of their own costs little. */
 export const smallBlockBytes = 4096
 
-/** Fewer unmerged blocks are not worth a pack, and a reader that needs fewer takes none. */
+/**
+ * A pack is a compressed copy of many blocks. Fewer unmerged blocks are not worth one, and a reader that needs fewer
+ * takes none.
+ */
 export const packedBlocksMin = 128
 
 /**
@@ -76,7 +85,7 @@ export const packedBlocksMin = 128
 export const removalTopicsMax = 50_000
 export const removalSelectorsMax = 1000
 
-/** The pages that one read takes. */
+/** The pages of the time lists, which index the events that are out of order, that one read fetches. */
 export const pagesAtATime = 32
 
 /** A search for an id passes about so many entries in the time that it needs to look into one list of a section. */
