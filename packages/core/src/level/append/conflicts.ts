@@ -1,6 +1,9 @@
 /**
  * Decides whether the events that an append names in `unless` exist. Most of the time, memory or
  * the event index is enough to know that there are none. Otherwise the log reads them before it plans the commit.
+ *
+ * A part is the share of an append that goes to one topic. It is free if no event conflicts with it. A condition with
+ * `needsAll` comes from a state that needs all events, so it also fails if its topics may have lost some.
  */
 import type { AppendPart, CheckedConflict } from '../../contract/append/append-part.js'
 import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
@@ -17,6 +20,7 @@ import { type EventIndex, isDirect, surelyLacks } from '../store/event-index.js'
 import type { TopicHead } from './topic-draft.js'
 
 interface ConflictsContext {
+  /** When each type and tag was last used. */
   ages: LabelAges
   index: EventIndex | undefined
   /** The last id of the log without the commits in flight. */

@@ -1,3 +1,7 @@
+/**
+ * Checks the option `expect` of an append. A draft is the state of its topic within the planned commit:
+ * `plannedSequence` counts all accepted events, and `lastSequence` only those that have their ids.
+ */
 import type { Expectation } from '../../contract/api/append-api.js'
 import type { GoetheError } from '../../contract/errors.js'
 import { unmetExpectation } from '../../contract/append/refusals.js'

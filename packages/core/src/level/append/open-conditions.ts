@@ -1,6 +1,6 @@
 /**
- * The conditions of accepted appends that have no ids yet. A later event that one of them forbids must
- * not get a lower id.
+ * The `unless` conditions of accepted appends that have no ids yet. A later event that one of them forbids must not get
+ * a lower id.
  */
 import type { AppendPart } from '../../contract/append/append-part.js'
 
@@ -26,7 +26,7 @@ export class OpenConditions {
     if (this.#forbidsAll) return true
     if (this.#labels.size === 0 || attributes === undefined) return false
     const isNamed = (label?: string): boolean => label !== undefined && this.#labels.has(label)
-    return attributes.some((own) => isNamed(own?.type) || own?.tags.some(isNamed))
+    return attributes.some((ofEvent) => isNamed(ofEvent?.type) || ofEvent?.tags.some(isNamed))
   }
 
   clear(): void {

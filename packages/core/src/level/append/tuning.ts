@@ -26,7 +26,7 @@ export const gatheredBytesMax = 32 * 1024
  */
 export const blocksPerEntryMax = 100
 
-/** Topics whose state a commit loads at a time: each load takes about 10 KiB until it ends. */
+/** Topics whose state a commit reads from the store at a time: each read takes about 10 KiB until it ends. */
 export const topicLoadsMax = 1000
 
 /** Conditions and idempotency keys for which a commit reads at a time. Each read may hold a large block. */

@@ -1,6 +1,7 @@
 /**
- * Loads what the planning of works needs in memory: the states of their topics and producers, and
- * what they read themselves.
+ * Reads into memory what the planner of a commit needs, because the planner itself reads nothing: the states of topics
+ * and producers, the events that decide conditions, and used idempotency keys. A work is one write request, and its
+ * parts are its appends to single topics. A work may also have a `prepare` function with reads of its own.
  */
 import type { AppendPart } from '../../contract/append/append-part.js'
 import type { Conflicts } from './conflicts.js'

@@ -1,7 +1,7 @@
 /**
- * The works that wait for a commit, in the order of their arrival. The queue admits up to
- * `bytesMax`; further works wait outside, and so do their callers (backpressure). A signal can
- * remove a work until a commit takes it.
+ * The write requests (works) that wait for a commit, in the order of their arrival. The queue admits up to `bytesMax`;
+ * further works wait outside, and so do their callers (backpressure). A signal can remove a work until a commit takes
+ * it.
  */
 import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
 import { abortedError } from '../../contract/errors.js'
