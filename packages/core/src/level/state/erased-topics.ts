@@ -1,9 +1,9 @@
 import { type TopicFilter, matches } from './recent.js'
 
-/** A reader that has missed more erasures takes its own topics for changed. One write may have those of 128 topics. */
+/** A reader that has missed more erasures assumes that its topics have changed. One write may erase in 128 topics. */
 const rememberedMax = 1024
 
-/** The topics whose events were erased lately. Readers drop what they have read ahead of these. */
+/** A ring buffer of the topics with recent redactions or deletions. Readers drop what they have read ahead of these. */
 export class ErasedTopics {
   /** Grows with each erasure. */
   count = 0

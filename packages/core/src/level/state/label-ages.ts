@@ -1,7 +1,7 @@
 /**
  * Remembers when each type and tag was last used, so that most conditions of appends need no read:
  * the events behind a decision are usually the last ones with their tags. Nothing is remembered
- * before the first condition.
+ * before the first condition. A label is a type or a tag.
  */
 import type { EventAttributes } from '../../contract/api/event-attributes.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
@@ -16,7 +16,7 @@ export class LabelAges {
   readonly #types = new Map<string, bigint>()
   readonly #tags = new Map<string, bigint>()
   /** Labels that are not in the maps were last used by this event or an earlier one. */
-  #floor = 0n
+  #forgottenId = 0n
   /** The last event whose labels were noted. */
   #lastId = 0n
   /** False before the first condition: then nothing is to be noted. */
@@ -35,11 +35,11 @@ export class LabelAges {
     for (const { firstId, attributes } of blocks) {
       if (attributes === undefined) continue
       for (let index = 0; index < attributes.length; index++) {
-        const own = attributes[index]
-        if (own === undefined) continue
+        const ofEvent = attributes[index]
+        if (ofEvent === undefined) continue
         const id = firstId + BigInt(index)
-        if (own.type !== undefined) this.#put(this.#types, own.type, id)
-        for (const tag of own.tags) this.#put(this.#tags, tag, id)
+        if (ofEvent.type !== undefined) this.#put(this.#types, ofEvent.type, id)
+        for (const tag of ofEvent.tags) this.#put(this.#tags, tag, id)
       }
     }
     this.#lastId = lastId
@@ -54,7 +54,7 @@ export class LabelAges {
   mayMatchAfter({ items }: CheckedQuery, after: bigint): boolean {
     if (!this.#isOn) return true
     const isUsed = (labels: Map<string, bigint>, label: string): boolean =>
-      (labels.get(label) ?? this.#floor) > after
+      (labels.get(label) ?? this.#forgottenId) > after
     return items.some(
       ({ types, tags }) =>
         tags.every(({ text }) => isUsed(this.#tags, text)) &&
@@ -67,14 +67,14 @@ export class LabelAges {
     if (labels.size <= labelAgesMax) return
     // Forgets the older half at once: keeping the labels in order would cost each append more.
     const middle = BigUint64Array.from(labels.values()).sort()[labels.size >> 1]!
-    for (const [known, lastUse] of labels) if (lastUse <= middle) labels.delete(known)
-    if (middle > this.#floor) this.#floor = middle
+    for (const [name, lastUse] of labels) if (lastUse <= middle) labels.delete(name)
+    if (middle > this.#forgottenId) this.#forgottenId = middle
   }
 
   #forget(lastId: bigint): void {
     this.#types.clear()
     this.#tags.clear()
-    this.#floor = lastId
+    this.#forgottenId = lastId
     this.#lastId = lastId
   }
 }

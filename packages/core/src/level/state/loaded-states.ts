@@ -4,18 +4,17 @@ interface Entry<State> {
   state: State
   /** Number of states that were loaded before this one. */
   readonly loaded: number
-  /** True if the state was used again since its last turn. */
+  /** True if the state was used again since eviction last checked it. */
   isUsed: boolean
 }
 
 /**
- * A bounded cache of states that the log derives from stored entries. It loads a state at its first
- * use.
+ * A bounded cache of states that the log derives from stored entries. It loads a state at its first use.
  *
- * The states that were loaded last are new. When the cache is full, the oldest new state goes, unless it was
- * used again or the next one of the others was not. So most states stay when a program uses more of them in
- * turn than there is room for. A cache that drops the least recently used state would then load each one
- * again.
+ * It has two queues. The states that were loaded last are on probation in `#new`. When that is full, its oldest state
+ * is evicted, unless it was used again or `#proven` can make room. That main queue evicts by the second-chance rule. So
+ * most states stay when a program cycles through more of them than there is room for. A cache that drops the least
+ * recently used state would then load each one again.
  */
 export class LoadedStates<State> {
   readonly #max: number
@@ -24,7 +23,7 @@ export class LoadedStates<State> {
   readonly #newMax: number
   /** In the order in which they were loaded. */
   readonly #new = new Map<string, Entry<State>>()
-  /** In the order of their turns: a state that was used since its last turn gets another. */
+  /** In the order of eviction. A state that was used since its last check gets a second chance. */
   readonly #proven = new Map<string, Entry<State>>()
   /** The oldest states. A new iterator would first pass all entries that were deleted before them. */
   readonly #oldestNew = this.#new.entries()
@@ -124,8 +123,8 @@ export class LoadedStates<State> {
   }
 
   /**
-   * Whether there is room for another proven state. If there is none, the next one of them loses its place,
-   * or its turn if it was used.
+   * Whether there is room for another proven state. If there is none, this checks the next one of them: it is evicted,
+   * or moves to the end of the queue if it was used.
    */
   #hasRoom(): boolean {
     if (this.#proven.size < this.#max - this.#newMax) return true
@@ -140,7 +139,7 @@ export class LoadedStates<State> {
     return false
   }
 
-  /** Gives a state its next turn behind all others. Until then it stays. */
+  /** Puts a state at the end of the main queue. */
   #prove(name: string, entry: Entry<State>): void {
     entry.isUsed = true
     this.#proven.set(name, entry)

@@ -34,7 +34,7 @@ export class Recent {
   #firstOrdinal = 0
   #dropped = 0
   #bytes = 0
-  #followers = 0
+  #liveReaders = 0
   #closed: GoetheError | undefined
   readonly #topicWaiters = new Map<string, Set<Waiter>>()
   readonly #filterWaiters = new Map<Waiter, (topic: string) => boolean>()
@@ -60,12 +60,12 @@ export class Recent {
 
   /** Keeps commits for a live reader from now on, until it calls the returned function. */
   follow(): () => void {
-    this.#followers++
+    this.#liveReaders++
     let following = true
     return () => {
-      if (following) this.#followers--
+      if (following) this.#liveReaders--
       following = false
-      if (this.#followers === 0) this.#dropTo(0, 0)
+      if (this.#liveReaders === 0) this.#dropTo(0, 0)
     }
   }
 
@@ -75,7 +75,7 @@ export class Recent {
    */
   add(blocks: readonly Block[]): void {
     const ordinal = this.nextOrdinal
-    if (this.#followers === 0) {
+    if (this.#liveReaders === 0) {
       this.#firstOrdinal++
       return
     }

@@ -14,8 +14,9 @@ const rowWords = 4
 const firstRows = 256
 
 /**
- * The facts of topics whose states have left the memory, in a third of the space. They save the next use of a topic a
- * search and two reads. It takes only topics without retention that have lost nothing, as those of most entities are.
+ * A second cache behind that of the topics' states. It keeps the facts of evicted topics as rows of a typed array, in a
+ * third of the space. They save the next use of a topic a search and two reads. It takes only topics without retention
+ * that have lost nothing, as those of most entities are.
  */
 export class RestingTopics {
   readonly #max: number

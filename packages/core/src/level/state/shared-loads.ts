@@ -1,6 +1,6 @@
 /** Lets callers share a load from the store, and tells whether a write has overtaken it. */
 export class SharedLoads<Value> {
-  /** The loads under way whose entries have not changed since they began. */
+  /** The loads in flight whose entries have not changed since they began. */
   readonly #current = new Map<string, Promise<Value>>()
 
   /**

@@ -1,3 +1,7 @@
+/**
+ * What the log keeps in memory of each topic in use: its record and its end. Loading a state means to read these from
+ * the store. The store's event index, if it has one, tells the last block at once; otherwise iterators search for it.
+ */
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import { type Block, blockHeaderBytes, payloadBytesInBlock } from '../../contract/format/block.js'
 import { damageError } from '../../contract/errors.js'
@@ -34,6 +38,7 @@ export interface FirstEvent extends EventReference {
   readonly trimmedBytes: number
 }
 
+/** A block from which a later search by sequence can start. */
 export type Landmark = Pick<Block, 'lastId' | 'firstSequence' | 'count'>
 
 /**
@@ -102,6 +107,7 @@ interface IndexedLog {
 export class TopicStates extends LoadedStates<TopicState> {
   readonly #store: Store
   readonly #log: IndexedLog
+  /** A compact second cache for evicted states. */
   readonly #resting = new RestingTopics(restingTopicsMax)
 
   /** A load rejects with GOETHE_CORRUPT if nothing intact tells where the topic ends. */
@@ -124,7 +130,7 @@ export class TopicStates extends LoadedStates<TopicState> {
     const store = this.#store
     const state = new TopicState(topic, store)
     if (this.#resting.moveInto(state)) return state
-    // A page may load a hundred states together, and each search may wait for the disk.
+    // A short read may load a hundred states together, and each search may wait for the disk.
     if (store.dueTurn() !== undefined) return undefined
     const lastId = lastBlockIn(store.eventIndex?.findNow(lastBlockOf(topic)))
     if (lastId === undefined) return undefined
@@ -163,7 +169,7 @@ export class TopicStates extends LoadedStates<TopicState> {
     const recordKey = store.keyspaces.topics.key(topic)
     const bytes = await store.get(recordKey)
     if (bytes === undefined) {
-      await checkUnborn(store, state, recordKey)
+      await checkHasNoEvents(store, state, recordKey)
       return state
     }
     state.record = reading('topics', recordKey, topic, () => decodeTopicRecord(bytes))
@@ -236,7 +242,11 @@ function findEnd(
 }
 
 /** Throws GOETHE_CORRUPT if a topic without a record has events. */
-async function checkUnborn(store: Store, state: TopicState, recordKey: Uint8Array): Promise<void> {
+async function checkHasNoEvents(
+  store: Store,
+  state: TopicState,
+  recordKey: Uint8Array,
+): Promise<void> {
   const event = await store.first(within(state.eventsPrefix))
   // Reads the record again, because the topic may have been created between the two reads.
   if (event === undefined || (await store.get(recordKey)) !== undefined) return
@@ -270,7 +280,7 @@ export function isShort({ lastSequence, bytes, trimmed }: TopicState): boolean {
   )
 }
 
-/** The size of a block that has one average payload of the topic. */
+/** The size of a block with a single event, whose payload has the topic's average size. */
 export function loneBlockBytes({ lastSequence, bytes, trimmed }: TopicState): number {
   const average = (bytes - trimmed.bytes) / Math.max(lastSequence - trimmed.sequence, 1)
   return blockHeaderBytes + payloadBytesInBlock(Math.max(Math.ceil(average), 0))

@@ -1,4 +1,7 @@
-/** Tells the sources of reads what trims remove while they run; see read-gaps.ts in the contract. */
+/**
+ * Tells running reads which ranges of ids (spans) trims remove meanwhile, so that a read can reject instead of skipping
+ * events. See read-gaps.ts in the contract.
+ */
 import { type TrimmedSpan, TrimmedSpans } from '../../contract/read/trimmed-spans.js'
 import { type TopicFilter, matches } from './recent.js'
 
