@@ -6,7 +6,8 @@ import type { Store } from '../store/store.js'
 import { blockAt, reading } from '../store/stored-entry.js'
 
 /**
- * Finds the ids of acknowledged ranges, which a record with many ranges does not have. If the last event of a
+ * A cursor's record has the ranges of sequences that were acknowledged beyond its position, each with the id of its
+ * last event. A record with many ranges is stored without those ids, and this finds them again. If the last event of a
  * range was trimmed, any id before the next event will do.
  */
 export async function withIds(

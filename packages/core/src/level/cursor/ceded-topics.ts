@@ -1,6 +1,9 @@
 /**
- * Among the cursors of one consumer's name, a topic belongs to the one that has inherited it last. The others neither hold nor
- * count it. They get it back when a worker uses them again, as after a rollback. `has_ceded` in inheritance.sql does the same.
+ * A consumer has one cursor for each set of topics with which it has run. When its topics change, the new cursor (the
+ * heir) inherits the progress of the old ones (its sources). A source has then ceded the topics that they share.
+ *
+ * So a topic belongs to the cursor that has inherited it last. The others neither hold nor count it. They get it back
+ * when a worker uses them again, as after a rollback. `has_ceded` in inheritance.sql does the same.
  */
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { readsTopic } from '../../contract/arguments/position.js'

@@ -5,7 +5,7 @@
 import { isPromise } from '../../contract/support/kinds.js'
 
 export class ChangeOrder {
-  /** Resolves when the last waiting change of a cursor has its turn. */
+  /** Resolves when the last waiting change of a cursor may be queued. */
   readonly #lookups = new Map<string, Promise<unknown>>()
 
   /** `queue` gets the result of the lookup, and must queue its change before it awaits anything. */
@@ -18,15 +18,15 @@ export class ChangeOrder {
     const name = `${topic}:${consumer}`
     const before = this.#lookups.get(name)
     if (before === undefined && !isPromise(lookup)) return await queue(lookup as Found)
-    const turn = Promise.allSettled([lookup, before?.then(() => undefined)])
-    this.#lookups.set(name, turn)
-    const [found] = await turn
-    if (this.#lookups.get(name) === turn) this.#lookups.delete(name)
+    const lookedUp = Promise.allSettled([lookup, before?.then(() => undefined)])
+    this.#lookups.set(name, lookedUp)
+    const [found] = await lookedUp
+    if (this.#lookups.get(name) === lookedUp) this.#lookups.delete(name)
     if (found.status === 'rejected') throw found.reason
     return queue(found.value as Found)
   }
 
-  /** Resolves when the changes that wait for their turn are queued. */
+  /** Resolves when the changes that wait for a lookup are queued. */
   async queued(): Promise<void> {
     await Promise.all(this.#lookups.values())
   }

@@ -27,7 +27,10 @@ interface CountContext {
   largeBlocks?: LargeBlocks | undefined
 }
 
-/** The large blocks that a list has read, by their topics and last ids. Each of its counts would read them again. */
+/**
+ * The large blocks that a list of cursors has read, by their topics and last ids. The count for each cursor would
+ * otherwise read them again.
+ */
 export type LargeBlocks = Map<string, Map<bigint, BlockStart>>
 
 interface CountLimit {

@@ -15,11 +15,14 @@ export async function deleteCursor(
   const { cursors } = context
   // The store refuses the deletion during an import.
   if (cursors.importEnd !== undefined) return cursors.delete(topics, consumer, onTurn)
+  // The cursor `dead-letter-replay` records which dead letters were retried or discarded. That must outlast a deletion,
+  // so the cursor is only hidden, and loses its hold.
   const areNotes = consumer === replayConsumer && !isOverSeveral(topics)
   if (areNotes && (await cursors.read(topics, consumer).catch(ignoreDamage)) !== undefined) {
     await cursors.change(topics, consumer, releasedNotes, { onAccepted: onTurn })
     return cursors.tell(topics, consumer, 'deleted')
   }
+  // Dead letters that were sent back to this consumer, and that it has not handled, count as failed again.
   const withdrawn = withdrawLetters(context, topics, consumer).catch(ignoreDamage)
   return cursors.delete(topics, consumer, onTurn, withdrawn)
 }

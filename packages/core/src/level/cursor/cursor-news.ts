@@ -16,7 +16,7 @@ export interface GivenLetter extends EventReference {
   readonly after: number
 }
 
-/** Events whose delays `retryNow` ends. The news comes in the turn in which the record changes. */
+/** Events whose delays `retryNow` ends. Listeners hear of them synchronously with the change of the record. */
 export interface EndedDelays {
   /** Undefined for the consumer's own events, and otherwise the topic of these replayed dead letters. */
   readonly letterTopic: string | undefined

@@ -16,7 +16,7 @@ export interface PlacementContext {
   placeBefore(topics: CheckedTopics, position: CheckedPosition): Promise<EventReference>
 }
 
-/** Returns the cursor's record at its new place. */
+/** Returns the record of the moved cursor. `place` is the last event that then counts as handled. */
 export type Placement = (before: CursorRecord, place: EventReference) => CursorRecord
 
 /** Both run before any later call of the cursor. */
@@ -40,10 +40,10 @@ export async function placeCursor(
   const lookUp = async (): Promise<(before: CursorRecord) => CursorRecord> => {
     // Ids never come again, so a place among several topics remains right.
     const state = selector.type === 'topic' ? await states.load(name) : undefined
-    const born = state?.record?.createdId
+    const createdId = state?.record?.createdId
     const { id, sequence } = await placeBefore(selector, position)
     return (before) => {
-      if (state?.record?.createdId !== born) throw topicChanged
+      if (state?.record?.createdId !== createdId) throw topicChanged
       return placement(before, { id, sequence })
     }
   }

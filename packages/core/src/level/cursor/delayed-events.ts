@@ -1,4 +1,14 @@
-/** Finds the events that wait for a retry. A record has spans of them, and not each one. */
+/**
+ * Finds and counts the events that wait for a retry. A cursor's record does not list them one by one:
+ *
+ * - A consumer of one topic has ranges of sequences with a delay, in `postponed`.
+ * - A consumer of several topics divides the ids beyond its position into spans, in `ahead`. All events of a span have
+ *   the same state, and a span is open while they are not handled.
+ * - Dead letters that were sent back to a consumer (`replays`) have such spans over their sequences.
+ *
+ * So the events themselves must often be read. `spannedOf` tells which events each list of spans stands for, and its
+ * `placeOf` returns the id or the sequence by which those spans count.
+ */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { type CheckedPosition, atMostBeyond } from '../../contract/arguments/position.js'
@@ -17,7 +27,7 @@ interface Delayed {
   readonly dueAt: bigint
 }
 
-/** Counts those of a consumer of several topics, and the dead letters that went back to any consumer. */
+/** Counts the delayed events in spans: those of a consumer of several topics, and the replayed dead letters of any. */
 export function countDelayed(
   context: CursorContext,
   topics: CursorTopics,
@@ -73,7 +83,7 @@ export async function recount(
   return { delayed, record: { ...record, ahead, replays } }
 }
 
-/** Yields those of the topics in their order, and then the dead letters that went back. */
+/** Yields the delayed events of the topics in their order, and then the delayed dead letters that went back. */
 export async function* delayedEvents(
   context: CursorContext,
   topics: CursorTopics,

@@ -1,4 +1,7 @@
-/** The queries that a cursor stores for a new owner. They tell which events it holds, and which wait for it. */
+/**
+ * The queries that a cursor stores for a new owner. They tell which events it holds against trims, and which wait for
+ * it. They are stored as hashes, and the empty text stands for all events.
+ */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { isInterruptedQuery } from '../../contract/format/cursor-queries.js'
 import { type CursorRecord, holdNumberOf } from '../../contract/format/cursor-record.js'
@@ -6,17 +9,21 @@ import { absentQueriesMax } from '../../contract/limits.js'
 import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import { QueryStarts } from '../../contract/cursor/query-starts.js'
 
-/** Only a consumer's queries tell which events its spans have. So they stay, and the owner's begins behind the spans. */
+/**
+ * The queries to store when a reader with the query `match` takes the cursor over. A consumer may have left unfinished
+ * work beyond the position, as ranges of ids (spans). Only its queries tell which events those have. So they stay, and
+ * the new owner's query applies only behind the spans.
+ */
 export function heldQueries(
   record: CursorRecord,
   match: CheckedQuery | undefined,
 ): CursorRecord['queries'] {
   const { id, ahead, queries } = record
-  const own = HashedQuery.of(match)
-  const stored = { text: own.text, waitMs: 0 }
+  const ofOwner = HashedQuery.of(match)
+  const stored = { text: ofOwner.text, waitMs: 0 }
   if (ahead === undefined && hasDeliveries(record)) {
     // Without its queries, the consumer would pass over its retries. The query for all events bounds the list.
-    if (queries === undefined || queries.some(({ text }) => text === own.text || text === ''))
+    if (queries === undefined || queries.some(({ text }) => text === ofOwner.text || text === ''))
       return queries
     return [...queries, queries.length < absentQueriesMax ? stored : { text: '', waitMs: 0 }]
   }
@@ -29,9 +36,9 @@ export function heldQueries(
     if (!isNeeded) starts.delete(query)
     return isNeeded
   })
-  if (!kept.some(({ text }) => text === own.text)) {
+  if (!kept.some(({ text }) => text === ofOwner.text)) {
     kept.push(stored)
-    starts.set(own, aheadId)
+    starts.set(ofOwner, aheadId)
   }
   starts.addTo(kept, id)
   return kept

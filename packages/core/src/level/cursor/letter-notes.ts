@@ -1,6 +1,10 @@
 /**
  * The cursor `dead-letter-replay` notes which dead letters of its topic were retried or discarded. A note lasts as
  * long as its dead letter, unless the consumer loses its cursor before it has handled the retry.
+ *
+ * A note is an acknowledgement in that cursor: the dead letter is up to its position, or in an acknowledged range. A
+ * retried dead letter also goes into the `replays` of its consumer's cursor. Those divide the dead letters' sequences
+ * into spans, and a span has `attempts` while its letters are not handled.
  */
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { DeadLetterOrigin } from '../../contract/api/dead-letter-api.js'
@@ -43,22 +47,22 @@ export async function withdrawLetters(
   for (;;) {
     const { replays } = (await context.cursors.read(topics, consumer)) ?? {}
     if (replays === undefined) return []
-    const known: TopicLetters[] = []
-    for (const one of replays) known.push(await lettersIn(context, one, topics, consumer))
-    const notesNames = known.map(({ topic }) => ({ topic, consumer: replayConsumer }))
+    const candidates: TopicLetters[] = []
+    for (const one of replays) candidates.push(await lettersIn(context, one, topics, consumer))
+    const notesNames = candidates.map(({ topic }) => ({ topic, consumer: replayConsumer }))
     let open: TopicLetters[] | undefined
     await context.cursors.changeAll([{ topic: topics, consumer }, ...notesNames], (records) => {
-      const [own, ...notes] = records as [CursorRecord, ...CursorRecord[]]
+      const [ofConsumer, ...notes] = records as [CursorRecord, ...CursorRecord[]]
       // More dead letters may have gone back since the read.
-      if (extentOf(own.replays) !== extentOf(replays)) return records
-      open = known.map(({ topic, letters }, index) => {
-        const spans = new EventSpans(0n, own.replays![index]!.ahead, 0n, 0)
+      if (extentOf(ofConsumer.replays) !== extentOf(replays)) return records
+      open = candidates.map(({ topic, letters }, index) => {
+        const spans = new EventSpans(0n, ofConsumer.replays![index]!.ahead, 0n, 0)
         const isOpen = ({ sequence }: EventReference): boolean =>
           spans.at(BigInt(sequence))?.attempts !== undefined
         return { topic, letters: letters.filter(isOpen) }
       })
       return [
-        { ...own, replays: undefined, session: own.session + 1 },
+        { ...ofConsumer, replays: undefined, session: ofConsumer.session + 1 },
         ...open.map(({ letters }, index) => withoutNotes(notes[index]!, letters)),
       ]
     })

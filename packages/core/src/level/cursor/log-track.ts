@@ -7,7 +7,10 @@ import { countAfter } from './count-after.js'
 import { eventNotFoundError } from '../../contract/cursor/cursor-errors.js'
 import type { Delivered, LagBound, Track, TrackContext } from './track.js'
 
-/** Cursors over several topics stand at an id. */
+/**
+ * The positions and counts of a cursor over several topics, which stands at an id. Its record divides the ids beyond
+ * that into spans (`ahead`). A span is open while its events are not handled, and then has their `attempts`.
+ */
 export class LogTrack implements Track {
   readonly #context: TrackContext
   readonly #selector: CheckedTopics
@@ -18,7 +21,7 @@ export class LogTrack implements Track {
   }
 
   find({ id }: EventReference): () => void {
-    // Every id up to the last one is a place in the log, also if its event was trimmed meanwhile.
+    // Every id up to the last one is a valid position, also if its event was trimmed meanwhile.
     return () => {
       const lastId = this.#context.lastId()
       if (id > 0n && id <= lastId) return

@@ -1,6 +1,9 @@
 /**
- * Recognizes the stored cursors of journals and projections. They have nothing to do with a program's consumer of the same
- * name, so neither inherits from the other. managed-cursors.sql does the same.
+ * Recognizes the stored cursors of workflow journals and projections. They have nothing to do with a program's consumer
+ * of the same name, so neither inherits the other's progress. managed-cursors.sql does the same.
+ *
+ * A journal's keeper is the cursor whose hold protects its events. A router is a cursor that passes the events of
+ * another topic to the journal's runs.
  */
 import { allTopics, isOverSeveral } from '../../contract/arguments/cursor-topics.js'
 import { checkQuery } from '../../contract/arguments/event-query.js'

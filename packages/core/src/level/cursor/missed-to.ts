@@ -1,4 +1,7 @@
-/** Which loss concerns the reader of a plain cursor; see missed-events.ts in the contract. */
+/**
+ * A trim that removes events which a cursor has not handled stores the last of their ids in its record, as `missedTo`.
+ * This decides whether that loss concerns a reader with a given query. See missed-events.ts in the contract.
+ */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
@@ -13,8 +16,8 @@ export function missedTo(
   if (id <= record.id) return undefined
   if (match === undefined) return id
   // The trim has used the stored queries. A call without a query stores none, and a consumer's outlast its workers.
-  const isOwn = hasHadWorkers(record)
+  const concernsReader = hasHadWorkers(record)
     ? queries.some(({ text }) => text === HashedQuery.of(match).text)
     : queries.length > 0 && queries.every(({ text }) => text !== '')
-  return isOwn ? id : undefined
+  return concernsReader ? id : undefined
 }

@@ -1,5 +1,6 @@
 /**
- * Limits what a list reads. The budget counts bytes where they leave the store, so it also has those of
+ * Limits how much a call may read to count the work of cursors, such as for a list of them. The budget is in steps, and
+ * a fixed number of bytes counts as one step. It counts bytes where they leave the store, so it also has those of
  * metadata, of indexes, and of blocks that a reader skips or finds damaged.
  */
 import { GoetheError, isGoetheError } from '../../contract/errors.js'

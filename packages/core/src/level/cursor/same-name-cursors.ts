@@ -20,7 +20,10 @@ export function hasNoPosition({ updatedAt, sequence }: CursorRecord): boolean {
   return updatedAt === 0n && sequence === 0
 }
 
-/** True for a record that only tells where the added topics of a waiting heir start. */
+/**
+ * True for the record of a cursor that still waits to inherit the progress of such earlier cursors. So far, it only
+ * tells where its added topics start.
+ */
 export function waitsToInherit(record: CursorRecord): boolean {
   return hasNoPosition(record) && record.inherited !== undefined
 }

@@ -17,6 +17,7 @@ export async function storeHold(
 ): Promise<boolean> {
   const { cursors, store, clock } = context
   const { name: topic } = checkSetHold(topics, consumer, hold)
+  // The cursor that protects a workflow journal must not lose its hold.
   if (!hold) await refuseKeeper(context, topic, consumer)
   let isChanged = false
   const change = (record: CursorRecord): CursorRecord => {

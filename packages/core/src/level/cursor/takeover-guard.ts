@@ -18,6 +18,7 @@ interface GuardContext {
   isReplaceable(): boolean
   now(): bigint
   lastId(): bigint
+  /** The history of this log, with which a point can be compared. */
   lineage(): Lineage
   /** The id of the first event at or after this one. */
   nextId(topics: CheckedTopics, id: bigint): Promise<bigint | undefined>
@@ -26,9 +27,9 @@ interface GuardContext {
 
 export class TakeoverGuard {
   readonly #context: GuardContext
-  /** What the latest trims and deletions of this opening have removed. */
+  /** The ids that the latest trims and deletions have removed since the log was opened. */
   readonly #removed: IdSpan[] = []
-  /** The highest id that its earlier ones have removed. */
+  /** The highest id of the removals that have dropped out of that list. */
   #forgottenId = 0n
   /** The latest session of each cursor that a read has begun, with the log's last id at that moment. */
   readonly #reads = new BoundedMap<string, { session: number; lastId: bigint }>(cursorStatesMax)
@@ -87,7 +88,7 @@ export class TakeoverGuard {
     const context = this.#context
     if (!context.isReplaceable()) return
     const isForeign = point !== undefined && (await this.#isForeign(id, pointOfText(point)!))
-    // The track of one topic looks up the event itself.
+    // A cursor of one topic looks up the event itself.
     if (!isForeign && (selector.type === 'topic' || (await this.#knows(id)))) return
     const committedId = (await context.committedId(name, consumer)) ?? 0n
     const openId = await context.nextId(selector, committedId + 1n)

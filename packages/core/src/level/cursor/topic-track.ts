@@ -7,7 +7,10 @@ import type { TopicState } from '../state/topic-state.js'
 import { eventNotFoundError } from '../../contract/cursor/cursor-errors.js'
 import type { Delivered, Track, TrackContext } from './track.js'
 
-/** Cursors of one topic stand at a sequence. */
+/**
+ * The positions and counts of a cursor of one topic, which stands at a sequence. Beyond that, its record may have
+ * ranges of acknowledged sequences, and the attempts of delivered events.
+ */
 export class TopicTrack implements Track {
   readonly #context: TrackContext
   readonly #topic: string

@@ -1,6 +1,6 @@
 /**
- * What a cursor moves along: the events of one topic, by their sequences, or those of several, by
- * their ids.
+ * A track is the series of events that a cursor moves along. It hides the difference between a cursor of one topic,
+ * whose position is a sequence, and a cursor of several, whose position is an id.
  */
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
@@ -58,7 +58,10 @@ export interface TrackContext {
   readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
 }
 
-/** See the fields of `CursorDescription` with these names. */
+/**
+ * The counts of `CursorDescription`: delivered and unfinished events, those that wait for a retry, and those of them
+ * that have had no attempt.
+ */
 export interface Delivered {
   readonly inFlight: number
   readonly retrying: number

@@ -1,6 +1,8 @@
 /** Sizes and delays of cursors. Any release may change them, unlike those in the contract's `limits.ts`. */
 
-/** A cursor with more unsettled rows is stored as deltas. This many rows take about a kilobyte. */
+/**
+ * A cursor whose lists of unfinished events have more rows is stored as deltas. This many rows take about a kilobyte.
+ */
 export const wholeCursorRowsMax = 128
 
 /** Cursors whose record stays in memory between commits. */
