@@ -1,4 +1,7 @@
-/** Tells which topics have events out of order, and remembers its last answers. The writes of the store update them. */
+/**
+ * Tells which topics have events whose times are out of order, and remembers its last answers. The writes of the store
+ * update them. Such a topic has a key in the `times` sublevel, with the id of its last such event.
+ */
 import type { CheckedTopics } from '../../contract/arguments/position.js'
 import { mergedTopicsMax } from '../../contract/tuning.js'
 import type { Store } from '../store/store.js'

@@ -1,6 +1,9 @@
 import { type ListedEvent, byTime } from './listed-event.js'
 
-/** The lists of some events in memory. Each is sorted when it is needed. */
+/**
+ * Groups events that are out of order by the hashes of their index lists. Each list is sorted by time when it is
+ * needed.
+ */
 export class EventLists {
   readonly #lists = new Map<number, ListedEvent[]>()
   readonly #unsorted = new Set<number>()

@@ -1,4 +1,8 @@
-/** What the lists and the totals know of an event that is out of order. */
+/**
+ * What the index of times knows of an event that is out of order, which means that its time is not in the millisecond
+ * of its id. The log, each topic, each type and each tag have a list of such events, sorted by time and then by id. A
+ * list is known by a hash of its name.
+ */
 import type { EventAttributes } from '../../contract/api/event-attributes.js'
 import type { Block } from '../../contract/format/block.js'
 import type { LogFeature } from '../../contract/format/features.js'
@@ -64,7 +68,7 @@ export function byTime(one: Pick<DatedEvent, 'ms' | 'id'>, other: typeof one): n
   return one.ms - other.ms || (one.id < other.id ? -1 : 1)
 }
 
-/** How many events of a list come before the place with this millisecond and this id. */
+/** How many events of a list come before this millisecond and this id. */
 export function countBefore(list: readonly DatedEvent[], ms: number, id: bigint): number {
   let low = 0
   for (let high = list.length; low < high;) {

@@ -1,3 +1,7 @@
+/**
+ * Builds a section: a sorted, immutable part of the index of the events whose times are out of order. The same batch
+ * adds those events to the totals, which correct the counts of histograms.
+ */
 import type { Store, StoreOperation } from '../store/store.js'
 import { EventLists } from './event-lists.js'
 import { type ListedEvent, byTime } from './listed-event.js'

@@ -1,4 +1,8 @@
-/** Reads and verifies the pages of a section. A result is undefined if a merge has replaced the section meanwhile. */
+/**
+ * Reads and verifies the pages of a section, which is a sorted, immutable part of the index of the events whose times
+ * are out of order. Its directory, piece 0, has the first key of each page. A result is undefined if a merge has
+ * replaced the section meanwhile.
+ */
 import { RecordError } from '../../contract/format/record.js'
 import { type GoetheError, isGoetheError } from '../../contract/errors.js'
 import type { Store } from '../store/store.js'

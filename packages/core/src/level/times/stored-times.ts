@@ -1,6 +1,10 @@
 /**
- * What memory has of the `times` sublevel: the notes with their events, and the list of the sections. It learns of them
- * from the writes of the store, whoever made those.
+ * What memory has of the `times` sublevel, the index of the events whose times are out of order. The log, each topic,
+ * each type and each tag have a list of such events, sorted by time.
+ *
+ * It works like an LSM tree. Each commit writes a note with its events, and the notes stay in memory. A background job
+ * merges them into sections, which are sorted and stored in pages, with a directory of those. Of the sections, memory
+ * has only the list, and a cache. It learns of all changes from the writes of the store, whoever made those.
  */
 import { type GoetheError, copyOfError } from '../../contract/errors.js'
 import type { ByteCache } from '../byte-cache.js'

@@ -1,6 +1,9 @@
 /**
- * A note has the events of one commit that are out of order. It has two forms, and each release reads the plain one.
- * The compact one begins with a 0, and stores only how each event differs from the one before.
+ * A note is the stored record with those events of one commit whose times are out of order. For each, it has the hashes
+ * of the index lists that the event is on: those of the log, its topic, its type and its tags.
+ *
+ * A note has two forms, and each release reads the plain one. The compact one begins with a 0, and stores only how each
+ * event differs from the one before.
  */
 import { RecordReader, RecordWriter } from '../../contract/format/record.js'
 import type { Keyspace } from '../store/keyspace.js'

@@ -1,5 +1,7 @@
 /**
- * The pages of a section. An entry puts one event on one list, and has six words of 32 bits:
+ * The pages of a section, which is a sorted, immutable part of the index of the events whose times are out of order.
+ * That index has a list for the log, and for each topic, type and tag. An entry puts one event on one list, and has six
+ * words of 32 bits:
  *
  *     the hash of the list, the millisecond (two words, with a sign), the id (two words), the topic and the size
  *
@@ -111,8 +113,8 @@ export class Page {
   }
 
   isIdBelow(at: number, { upper, lower }: IdWords): boolean {
-    const own = this.words[at + 3]!
-    return own < upper || (own === upper && this.words[at + 4]! < lower)
+    const entryUpper = this.words[at + 3]!
+    return entryUpper < upper || (entryUpper === upper && this.words[at + 4]! < lower)
   }
 
   ms(at: number): number {

@@ -1,5 +1,6 @@
 /**
- * The entries of the `times` sublevel. All of them follow from the events that are out of order:
+ * The entries of the `times` sublevel, which indexes the events that are out of order: those whose time is not in the
+ * millisecond of their id. The log, each topic, each type and each tag have a list of such events, sorted by time.
  *
  *     'c' id                       a note: those events of one commit; see time-notes.ts
  *     's' id, generation           a section, which replaces many notes, or several sections

@@ -2,8 +2,9 @@
  * The totals correct the time index, which counts events by their ids. An event that is out of order counts -1 in the
  * interval of its id, and +1 in that of its time.
  *
- * An append changes no record: the events of the notes count in addition, and enter the records together with their
- * section. Trims and redactions change the records at once. All of these are rewrites, so they take turns.
+ * An append changes no record. It lists such events in a note, and histograms count the notes in addition. The events
+ * enter the records when a background job merges their notes into a section of the index. Trims and redactions change
+ * the records at once. All of these are rewrites, of which only one runs at a time.
  *
  * A record has up to 64 consecutive intervals of a topic, and exists only while one of them needs a correction.
  */

@@ -1,4 +1,8 @@
-/** Sizes and delays of the lists of events that are out of order. Any release may change them, unlike those in the contract's `limits.ts`. */
+/**
+ * Sizes and delays of the index of the events that are out of order. Each commit writes a note of such events, and
+ * notes are merged into sorted sections. Any release may change these numbers, unlike those in the contract's
+ * `limits.ts`.
+ */
 
 /** Prefixes whose few topics stay in memory: up to a few kilobytes each. */
 export const knownPrefixesMax = 1024
@@ -10,5 +14,5 @@ export const timeNotesMax = 1024
 /** The entries of a page of a section, which then has 12 KiB. The format allows no more. */
 export const timePageEntries = 512
 
-/** The topics of which memory knows whether they have events out of order, their runs, or their first ids. */
+/** The size of three caches by topic: whether it has events out of order, its last series of them, and its first id. */
 export const knownOrdersMax = 10_000
