@@ -1,7 +1,7 @@
 /**
- * Knows which blocks may have an event with some type or tag. The labels of the last commits are in
- * memory; for older ones it knows the sections in the store. It learns of both from the writes of
- * the store, whoever made them.
+ * Knows which blocks may have an event with some label, which is a type or a tag. The labels of the last commits are in
+ * memory. A background job merges older ones into sections in the store: each covers a range of commits, and is divided
+ * into parts by the hashes of the labels. The index learns of both from the writes of the store, whoever made them.
  */
 import type { ByteCache } from '../byte-cache.js'
 import { type Keyspace, within } from '../store/keyspace.js'
@@ -70,6 +70,7 @@ export class LabelIndex {
 
   #take(key: Uint8Array, value: Uint8Array | undefined): void {
     const { kind, level, id } = readKey(this.#labels, key)
+    // The key of a section begins with 's', and that of the labels of one commit with 'c'.
     if (kind === 's') {
       this.#sections = this.#sections.filter(
         (other) => other.lastId !== id || other.level !== level,

@@ -1,4 +1,8 @@
-/** Distributes the labels of a section over its parts. */
+/**
+ * A section of the label index tells which blocks in a range of commits have which labels (types and tags). Its
+ * postings are pairs of a label's hash and a block's id. This distributes them over the section's parts by the first
+ * bits of the hash, so that a search reads only one part.
+ */
 import { type Postings, rangeMark } from './label-records.js'
 import { frequentBlocksMin, labelsPerPart } from './tuning.js'
 
@@ -32,7 +36,7 @@ export function distribute({ hashes, ids }: Postings, skipped: number, bits: num
   return parts
 }
 
-/** Copies each label to the next free place of its part. */
+/** Copies each label to the next free slot of its part. */
 function scatter(
   from: Postings,
   to: Postings,

@@ -1,5 +1,5 @@
 /**
- * The entries of the `labels` sublevel. They tell which blocks have an event with some type or tag:
+ * The entries of the `labels` sublevel. They tell which blocks have an event with some label, a type or a tag:
  *
  *     'c' id                    the labels of the blocks that one commit wrote
  *     's' level, id             a section, which replaces the entries of many commits

@@ -1,4 +1,4 @@
-/** Reads labels from the blocks themselves, where the label index is damaged. */
+/** Reads labels, the hashes of types and tags, from the blocks themselves, where the label index is damaged. */
 import { damageError } from '../../contract/errors.js'
 import type { Block } from '../../contract/format/block.js'
 import { labelHash } from '../../contract/format/label-hash.js'

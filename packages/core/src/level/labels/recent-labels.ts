@@ -1,4 +1,7 @@
-/** The labels of the last commits, which no section covers yet. They are in memory. */
+/**
+ * The labels (types and tags, as hashes) of the blocks of the last commits. They are in memory until a stored section
+ * of the label index covers them.
+ */
 import type { BlockLabels } from './label-records.js'
 
 export class RecentLabels {
@@ -6,7 +9,7 @@ export class RecentLabels {
   #count = 0
   /** The blocks in their order; the labels of each begin at `from`. */
   #blocks: { id: bigint; from: number }[] = []
-  /** Where each label was last, and for each place the one before it with the same label. */
+  /** A linked list for each label: its last index in `#hashes`, and in `#before` the previous one for each index. */
   readonly #last = new Map<number, number>()
   #before = new Int32Array(0)
   /** Number of labels in `#last`. */
@@ -74,7 +77,7 @@ export class RecentLabels {
     this.#indexed = 0
   }
 
-  /** Only searches need the places, so logs without queries do not pay for them. */
+  /** Extends the linked lists. Only searches need them, so logs without queries do not pay for them. */
   #index(): void {
     if (this.#before.length < this.#count) {
       const larger = new Int32Array(this.#hashes.length)

@@ -1,4 +1,7 @@
-/** Sizes and delays of the label index. Any release may change them, unlike those in the contract's `limits.ts`. */
+/**
+ * Sizes and delays of the label index, which finds blocks by their types and tags. It is stored in sections, which each
+ * cover a range of commits. Any release may change these numbers, unlike those in the contract's `limits.ts`.
+ */
 
 /** Labels in one part of a section: a reader reads the whole part to find one, 12 bytes each. */
 export const labelsPerPart = 1024
