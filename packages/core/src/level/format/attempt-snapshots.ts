@@ -1,7 +1,7 @@
 /**
- * Each commit of a cursor needs an unchanging copy of its counts of attempts. Behind a long lane or a tenant's backlog
- * there are tens of thousands, of which a commit changes few. So successive snapshots share one copy, and each has only
- * the changes since that copy.
+ * Each commit of a cursor needs an unchanging copy of its counts of attempts. Behind the backlog of one `orderBy` value
+ * or one tenant there are tens of thousands, of which a commit changes few. So successive snapshots share one copy, and
+ * each has only the changes since that copy.
  */
 type Counts = ReadonlyMap<number, number>
 

@@ -3,7 +3,10 @@ import { RecordReader } from '../../contract/format/record.js'
 
 const idBytes = 8
 
-/** The blocks that a `commits` entry names. A page needs few of them, so each is decoded only when it is asked for. */
+/**
+ * The blocks that a `commits` entry names, each by its topic and its last id. A short read needs few of them, so each
+ * is decoded only when it is asked for.
+ */
 export class CommitNames {
   /** The id in the entry's key. No event of the commit has a higher one. */
   readonly id: bigint

@@ -2,6 +2,9 @@
  * The lists in a cursor's record grow with the events that wait for a retry, and each commit changes only a few rows.
  * So long lists are stored as deltas: the first has all rows, and each further one has what a commit has changed.
  * The rest of the record is the head, which stays in the cursor's own entry.
+ *
+ * `ahead` has the states of the events of several topics, in spans of ids. `replays` has the same for the dead letters
+ * that were sent back to the consumer.
  */
 import { AttemptSnapshot } from './attempt-snapshots.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'

@@ -2,6 +2,10 @@
  * An excerpt is a block with a single event of another block. An index that knows the checksum of the excerpt can
  * read and verify that event without the payloads behind it. This runs for each tagged event that is written or
  * loaded, so it creates no objects.
+ *
+ * A block has a header, and then fields as in Protocol Buffers: a tag byte, a length and the content. Constants such as
+ * `typesTag` are those bytes. The attributes field has each distinct type and tag of the block once (its labels), and
+ * for each event the numbers of its own. The payloads follow, one field for each event.
  */
 import {
   metadataTag,
@@ -54,7 +58,7 @@ export class EventWalk {
   /** The offset behind the last number that was read. */
   #at = 0
 
-  /** Goes to the place before the first event. The bytes may end behind the last event that is needed. */
+  /** Moves before the first event. The bytes may end behind the last event that is needed. */
   begin(bytes: Uint8Array): void {
     this.#bytes = bytes
     this.#index = -1
@@ -89,7 +93,7 @@ export class EventWalk {
     if (index > this.#index + 1) this.#skip(index - this.#index - 1)
     for (; this.#index < index; this.#index++) {
       this.#payload = this.end
-      if (this.#bytes[this.end] !== payloadTag) throw nonsense()
+      if (this.#bytes[this.end] !== payloadTag) throw malformed()
       this.end = this.#behind(this.end)
       this.#metadata = this.#metadataAt
       if (this.#metadataAt > 0) this.#metadataAt = this.#behind(this.#metadataAt)
@@ -154,7 +158,7 @@ export class EventWalk {
     let typeOfAt = this.#typeOfAt
     let tagsOfAt = this.#tagsOfAt
     for (let left = count; left > 0; left--) {
-      if (bytes[end] !== payloadTag) throw nonsense()
+      if (bytes[end] !== payloadTag) throw malformed()
       end = bytes[end + 1]! < 0x80 ? end + 2 + bytes[end + 1]! : this.#behind(end)
       if (this.#metadataAt > 0) this.#metadataAt = this.#behind(this.#metadataAt)
       if (typeOfAt > 0) while (bytes[typeOfAt++]! >= 0x80);
@@ -201,17 +205,17 @@ export class EventWalk {
     if (this.#typeOfAt === 0) return
     const number = this.#number(this.#typeOfAt)
     this.#typeOfAt = this.#at
-    if (number > this.#types) throw nonsense()
+    if (number > this.#types) throw malformed()
     if (number > 0) this.#type = this.#labels[number - 1]!
   }
 
   #nextTags(): void {
     this.tagCount = this.#tagsOfAt === 0 ? 0 : this.#number(this.#tagsOfAt)
     if (this.#tagsOfAt === 0) return
-    if (this.tagCount > numberedTagsMax) throw nonsense()
+    if (this.tagCount > numberedTagsMax) throw malformed()
     for (let tag = 0; tag < this.tagCount; tag++) {
       const number = this.#types + this.#number(this.#at)
-      if (number >= this.#labelCount) throw nonsense()
+      if (number >= this.#labelCount) throw malformed()
       this.#tags[tag] = this.#labels[number]!
     }
     this.#tagsOfAt = this.#at
@@ -237,7 +241,7 @@ export class EventWalk {
   /** The offset behind a field. `#at` is then the beginning of its content. */
   #behind(field: number): number {
     const end = this.#number(field + 1) + this.#at
-    if (end > this.#bytes.length) throw nonsense()
+    if (end > this.#bytes.length) throw malformed()
     return end
   }
 
@@ -256,12 +260,12 @@ export class EventWalk {
       this.#at = at
       return number
     }
-    throw nonsense()
+    throw malformed()
   }
 }
 
 type TextUse<Result> = (bytes: Uint8Array, from: number, to: number) => Result
 
-function nonsense(): BlockError {
+function malformed(): BlockError {
   return new BlockError('its fields do not fit together')
 }

@@ -1,7 +1,8 @@
 /**
- * What a consumer of several topics has done after its position, in memory; see work-ahead.ts. Each
- * event has the ids from behind the event before it up to its own, so that neighbours with the same
- * state join to one span.
+ * What a consumer of several topics has done after its position, in memory. Such events have no common sequence, so the
+ * ids are divided into spans whose events have the same state; work-ahead.ts has the stored form. Each event has the
+ * ids from behind the event before it up to its own, so that neighbours with the same state join to one span. An event
+ * is settled when it needs no further delivery.
  */
 import { DelayedRows } from '../../contract/format/delayed-rows.js'
 import { overdueMs } from '../../contract/format/postponed-events.js'

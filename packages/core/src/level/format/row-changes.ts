@@ -1,4 +1,8 @@
-/** The difference between two versions of a list whose rows ascend by a key. */
+/**
+ * The difference between two versions of a list whose rows ascend by a key. Cursors store their long lists of
+ * unfinished events as such differences. A row may have the remaining delay of a retry, which shrinks from version to
+ * version.
+ */
 import type { RecordReader, RecordWriter } from '../../contract/format/record.js'
 
 export interface RowKind<Row, Key extends number | bigint> {
