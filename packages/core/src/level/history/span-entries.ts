@@ -1,4 +1,7 @@
-/** The entries `history:` of the `meta` sublevel: one for each span, in the order of their numbers. */
+/**
+ * The entries `history:` of the `meta` sublevel: one for each span, in the order of their numbers. The history of a log
+ * is a series of spans, and a span records what one opening of the log has changed.
+ */
 import { RecordReader, RecordWriter } from '../../contract/format/record.js'
 import { type Span, readSpan, spanNameBytes, writeSpan } from '../../contract/format/span-record.js'
 import { historySpansMax } from '../../contract/limits.js'

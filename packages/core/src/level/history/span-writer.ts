@@ -1,5 +1,6 @@
 /**
- * Writes the span of this opening, in the batch of its first change. So an opening that only reads or tidies up
+ * The history of a log is a series of spans: one for each opening, from `open` to `close`, that has changed it. This
+ * writes the span of the current opening, in the batch of its first change. So an opening that only reads or tidies up
  * leaves the history as it is, and nobody has to tell a log that it is a copy. Later appends cost nothing, because
  * their ids show which span they belong to.
  */
@@ -23,7 +24,7 @@ export class SpanWriter {
   readonly #firstOperations: () => StoreOperation[]
   #isPaused = false
   /** The span of this opening, including the commits in flight. */
-  #own: Span | undefined
+  #current: Span | undefined
   #key: Uint8Array | undefined
 
   /** `firstOperations` join the batch that adds the span. */
@@ -41,7 +42,7 @@ export class SpanWriter {
 
   /** True while the span has yet to record its first event. */
   get awaitsEvent(): boolean {
-    return this.#own === undefined || this.#own.firstId === 0n
+    return this.#current === undefined || this.#current.firstId === 0n
   }
 
   /** The operations for the first commit with events. `afterId` is the last id before it. */
@@ -60,7 +61,7 @@ export class SpanWriter {
   /** Ends the span, because the next ones come from an export. No commit may be in flight. */
   pause(): void {
     this.#isPaused = true
-    this.#own = undefined
+    this.#current = undefined
   }
 
   resume(): void {
@@ -68,12 +69,12 @@ export class SpanWriter {
   }
 
   #spanAfter(lastId: bigint): Span {
-    return this.#own ?? newSpan(this.#history.length + 1, lastId)
+    return this.#current ?? newSpan(this.#history.length + 1, lastId)
   }
 
   #write(span: Span): StoreOperation[] {
-    const isNew = this.#own === undefined
-    this.#own = span
+    const isNew = this.#current === undefined
+    this.#current = span
     if (!isNew) return [putSpan(this.#store, span, this.#key)]
     this.#key = spanKey(this.#store, span.number)
     return [...addSpan(this.#store, span), ...this.#firstOperations()]

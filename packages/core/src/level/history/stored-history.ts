@@ -1,4 +1,12 @@
-/** The history of an open log. Only its last span is in memory. */
+/**
+ * The history of an open log, which tells whether the log includes the state that a point names. A history is a series
+ * of spans, and a span records what one opening of the log has changed. Only the last span is in memory. A lineage is a
+ * view of the spans as of one moment.
+ *
+ * A span counts changes, which concern cursors and scheduled events, and edits, such as trims. An import may store
+ * marks, which are placeholders for what damage has destroyed. Such a loss gives the points from there on another name,
+ * so that a log that still has the events denies them.
+ */
 import type { HistoryResult } from '../../contract/api/history-api.js'
 import type { CheckedHistory } from '../../contract/arguments/history-options.js'
 import {
