@@ -54,7 +54,7 @@ class AdaptedDatabase extends EventEmitter implements Database {
     this.#encodings = encodingsOf(root, prefix)
     this.#hasGetMany = implementsGetMany(root)
     this.supports = { ...root.supports, encodings: { view: true }, events: { write: true } }
-    // Pages see no common snapshot, so the log must not merge blocks under them.
+    // A `PagedIterator` opens a new iterator for each page, so it has no snapshot, and the log must not merge blocks.
     if (hasOnlyText(root)) this.supports = { ...this.supports, explicitSnapshots: false }
     else if (root.approximateSize && root.compactRange) {
       this.approximateSize = root.approximateSize.bind(root)

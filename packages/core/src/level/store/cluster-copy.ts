@@ -1,4 +1,9 @@
-/** What a member of a cluster and the code that copies its log to a bucket know of each other. */
+/**
+ * What a member of a cluster and the code that copies its log to a bucket know of each other.
+ *
+ * The journal is the cluster's replicated list of writes, and an LSN is the number of one entry. An epoch is the term
+ * of one leader, and its turn is its work on the bucket during that term.
+ */
 import type { AbortSignalLike } from '../../contract/api/abort-signal.js'
 import type { LogBucket } from '../../contract/api/bucket-api.js'
 import type { GoetheError } from '../../contract/errors.js'

@@ -26,7 +26,10 @@ export function blocksOfCommit(
   return names instanceof Error ? searchBlocks(store, trailingId(key), snapshot) : names
 }
 
-/** The block of a commit that has the event with which a labelled block ended. */
+/**
+ * The block of a commit that has the event with this id. The label index gives such ids: each was the last one of a
+ * block, which may have been merged into a larger one since.
+ */
 export function blockContaining(id: bigint, blocks: readonly CommitBlock[]): BlockName | undefined {
   const around = blocks.filter(
     ({ lastId, merged }) => lastId >= id && (merged?.firstId ?? lastId) <= id,
@@ -65,14 +68,14 @@ async function searchBlocks(
     const range = { gte: appendId(prefix, firstId), lte: appendId(prefix, commitId) }
     for await (const [key, value] of store.scan(range, { snapshot })) {
       const block = blockAt(topic, key, value)
-      const place = block instanceof Error ? unknown : placeOf(block)
-      names.push({ topic, lastId: trailingId(key), ...place })
+      const ids = block instanceof Error ? unknown : mergedIdsOf(block)
+      names.push({ topic, lastId: trailingId(key), ...ids })
     }
   }
   return names.sort((one, other) => (one.lastId < other.lastId ? -1 : 1))
 }
 
-function placeOf(block: Block): Pick<BlockName, 'merged'> {
+function mergedIdsOf(block: Block): Pick<BlockName, 'merged'> {
   if (!block.isMerged) return {}
   return { merged: { firstId: block.firstId, ids: encodeIds(block.events().map(({ id }) => id)) } }
 }

@@ -1,7 +1,8 @@
 /**
- * A copy of a cluster's disks goes on with the same epochs and entry numbers. So each leader gives its epoch a random
- * name in the replicated store, and its links carry that name. Two journals with the same name agree up to the
- * earlier of their ends of that epoch.
+ * An epoch is the term of one leader of a cluster, and an LSN numbers an entry of its journal. A copy of a cluster's
+ * disks goes on with the same epochs and entry numbers. So each leader gives its epoch a random name in the replicated
+ * store, and the links of the chain that it uploads to the bucket carry that name. Two journals with the same name
+ * agree up to the earlier of their ends of that epoch.
  */
 import { epochNamesMax } from '../../contract/limits.js'
 import { bytesOfText, textOfBytes } from '../../contract/text/utf8.js'

@@ -1,4 +1,7 @@
-/** Reads what the event index has just found, without waiting. Each result is undefined unless it is intact and at hand. */
+/**
+ * Reads what the store's event index has just found, without waiting: from a segment file if the value lies in one, and
+ * otherwise by its key. Each result is undefined unless it is intact and at hand.
+ */
 import { Block } from '../../contract/format/block.js'
 import { CommitNames } from '../format/commit-names.js'
 import type { IndexedBlock, IndexedValue } from './event-index.js'

@@ -15,11 +15,11 @@ export const commitKeysPrefix = '!commits!'
 export const packPrefixes: readonly string[] = ['!meta!pack', '!meta!repack']
 
 /** Entries that a log has, behind the prefix of its sublevel. */
-const telling = /^((?:![#-~]+!)*?)!(?:meta!(?:format|log)|commits!.{8}|events![^:]+:.{8})$/s
+const logKeyPattern = /^((?:![#-~]+!)*?)!(?:meta!(?:format|log)|commits!.{8}|events![^:]+:.{8})$/s
 
 /** Returns the prefix of the sublevel if the key looks like one of a log; '' stands for the root. */
 export function logPrefixOf(key: string): string | undefined {
-  return telling.exec(key)?.[1]
+  return logKeyPattern.exec(key)?.[1]
 }
 
 /** True for a key that a log writes when it is created. */
@@ -32,7 +32,10 @@ export function isCommitKey(key: string): boolean {
   return key.includes('!commits!')
 }
 
-/** For a log at the root. Packs belong to one store, which makes them again by itself. */
+/**
+ * For a log at the root. Packs are compressed copies of blocks. They belong to one store, which makes them again by
+ * itself.
+ */
 export function isPackKey(key: string): boolean {
   return key.startsWith(metaPrefix) && isPackEntry(key.slice(metaPrefix.length))
 }

@@ -28,11 +28,14 @@ export interface ImportMeta {
   /** The last id of the export, or of the part of it that has been imported so far. */
   throughId: bigint
   complete: boolean
-  /** The last span that an import has written; empty if none has. Undefined after an import by an earlier version. */
+  /**
+   * The name of the last span of the history that an import has written; empty if none has. Undefined after an import
+   * by an earlier version.
+   */
   spanName: string | undefined
   /** The point of an export whose incomplete import has removed or redacted events. No older export can complete it. */
   goal: string | undefined
-  /** Imports have stored marks in place of these events. */
+  /** Imports have stored placeholders for these events, which damage had destroyed. */
   marked: readonly MarkedRange[]
 }
 

@@ -1,5 +1,6 @@
 /**
- * The meta entries of packs; see format/pack.ts. The spans of packs do not overlap.
+ * The meta entries of packs. A pack is a compressed second copy of the blocks of consecutive commits, for fast reads of
+ * the whole log. Its span is the range of their ids, and the spans of packs do not overlap.
  *
  *     'pack:' last id, first id     the compressed pack
  *     'repack:' last id, first id   its pack was deleted, and the log has yet to make another

@@ -81,7 +81,10 @@ export class StoreCompaction {
     return this.compact({ gte: beyondAllKeys, lte: beyondAllKeys })
   }
 
-  /** See `Database.erase`; true for a store without segments. */
+  /**
+   * Erases deleted values from the segments, the files for large values. With `insists`, a replica's journal must
+   * release them too. Resolves with false if it still needs some, and with true for a store without segments.
+   */
   async eraseSegments(insists: boolean): Promise<boolean> {
     const release = async (): Promise<void> => this.#root.localCopy?.releaseJournal?.()
     return this.#database.erase?.(insists ? release : undefined) ?? true

@@ -6,7 +6,7 @@ import type { BlockName } from '../format/commit-record.js'
 import { trailingId } from './keyspace.js'
 import { RecordError } from '../../contract/format/record.js'
 
-/** Runs a decoder, and turns its errors into GOETHE_CORRUPT with the place of the entry. */
+/** Runs a decoder, and turns its errors into GOETHE_CORRUPT with the sublevel and the key of the entry. */
 export function reading<T>(
   keyspace: string,
   key: Uint8Array,

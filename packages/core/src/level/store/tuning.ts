@@ -18,10 +18,13 @@ export const readAheadBytes = 1024 * 1024
  */
 export const readAheadBlocks = 1000
 
-/** A loop that has begun with pages takes its snapshot before the store has grown by more. Otherwise it could keep any amount on the disk. */
+/**
+ * A loop that has begun without an iterator takes its snapshot before the store has grown by more. Otherwise it could
+ * keep any amount on the disk.
+ */
 export const snapshotDelayBytesMax = 256 * 1024
 
-/** The same for the condition of an append, which mostly finds none. */
+/** Entries of a tag that the check of an append's condition looks at in the event index. It mostly finds none. */
 export const conflictPostingsMax = 32
 
 /** Types and tags of a query for the event index. Each search reads some pages for each tag. */

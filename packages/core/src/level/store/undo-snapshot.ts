@@ -25,7 +25,7 @@ export class UndoSnapshot implements DatabaseSnapshot, ReadSource {
   #bytes = 0
   #failure: Error | undefined
 
-  /** The snapshot includes the write that is under way, at whose end `written` resolves. */
+  /** The snapshot includes the write that is in flight, at whose end `written` resolves. */
   constructor(root: Database, written: Promise<void>, onClose: () => void) {
     this.supports = root.supports
     this.#root = root
