@@ -1,4 +1,7 @@
-/** Rebuilds the `times` sublevel from the blocks. The log must not be open, and its blocks must be intact. */
+/**
+ * Rebuilds the `times` sublevel, the index of the events whose times are out of order, from the blocks. It writes a
+ * sorted section whenever it has collected enough entries. The log must not be open, and its blocks must be intact.
+ */
 import { KeptIds } from '../read/kept-ids.js'
 import { decodeBlock } from '../read/topic-scan.js'
 import type { BatchWriter } from '../store/batch-writer.js'
