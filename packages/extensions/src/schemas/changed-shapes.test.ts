@@ -602,6 +602,25 @@ describe('the result of an upcast', () => {
     expect(await read({ schema, upcasts, output: z.instanceof(URL) })).toEqual([new URL('a:b')])
   })
 
+  test("may have an instance of a class beside a field that 'output' drops", async () => {
+    await store(first, { megabytes: 3 })
+    const [url, output] = [new URL('a:b'), z.object({ url: z.instanceof(URL) })]
+    const upcasts = [(data: object) => ({ ...data, url })]
+    expect(await read({ schema: output, output, upcasts })).toEqual([{ url }])
+  })
+
+  test("throws if the check of the fields that 'output' drops fails for another reason", async () => {
+    await store(first, { megabytes: 3 })
+    const upcast = () => ({
+      bytes: 1,
+      get owner(): string {
+        throw new TypeError('No owner')
+      },
+    })
+    const reading = read({ schema: inBytes, output: inBytes, upcasts: [upcast] })
+    await expect(reading).rejects.toThrow('No owner')
+  })
+
   test("throws if it does not match the schema in 'output'", async () => {
     await store(first, { megabytes: 3 })
     const reading = read({ schema: inBytes, output: inBytes, upcasts: [misspelt] })

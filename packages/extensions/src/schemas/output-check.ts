@@ -18,6 +18,7 @@ import {
   fitOf,
   readAmong,
 } from './output-fit.js'
+import { isStorable } from './output-json.js'
 import { SchemaError } from './schema-error.js'
 import { type Issue, type Run, fieldOf, nameOf, runOf } from './verdict.js'
 
@@ -80,15 +81,10 @@ export class OutputCheck {
 
   /** Returns what an `output` has made of the data, unless that lacks a field which this schema knows. */
   described(old: OldOutput, run: Run, output: unknown, mayWarn: boolean): unknown {
-    let differences: Difference[]
-    let known: Difference[]
-    try {
-      differences = differencesOf(old.value, output)
-      known = knownLosses(run, old.value, differences)
-    } catch {
-      // An upcast has returned what the log could not store.
-      return output
-    }
+    // The check needs a copy, and an upcast may return what has none, such as an instance of a class.
+    if (old.isUpcast && !isStorable(old.value)) return output
+    const differences = differencesOf(old.value, output)
+    const known = knownLosses(run, old.value, differences)
     if (known.length > 0) return this.#ofOtherMember(old, differences, known, mayWarn)
     if (mayWarn && !old.isUpcast) this.#warnOfLosses(old, differences)
     return output

@@ -28,6 +28,8 @@ const leaves = new Map<string, (json: unknown) => unknown>([
   ['Uint8Array', (json) => Uint8Array.fromBase64(textOf(json))],
 ])
 
+class UnstorableError extends TypeError {}
+
 /** Throws an error that names the place of a value which `decodeOutput` could not give back. */
 export function encodeOutput(value: unknown, place = 'data', outer = new Set<object>()): Encoded {
   if (value === undefined) return { json: undefined, kinds: 'undefined' }
@@ -36,14 +38,25 @@ export function encodeOutput(value: unknown, place = 'data', outer = new Set<obj
     return { json: String(value), kinds: typeof value }
   }
   if (typeof value === 'function' || typeof value === 'symbol') {
-    throw new TypeError(`${place} is a ${typeof value}`)
+    throw new UnstorableError(`${place} is a ${typeof value}`)
   }
   if (!isObject(value)) return { json: value, kinds: null }
-  if (outer.has(value)) throw new TypeError(`${place} contains itself`)
+  if (outer.has(value)) throw new UnstorableError(`${place} contains itself`)
   outer.add(value)
   const encoded = encodeObject(value, place, outer)
   outer.delete(value)
   return encoded
+}
+
+/** False if `encodeOutput` refuses the value. Any other error, such as that of a getter, reaches the caller. */
+export function isStorable(value: unknown): boolean {
+  try {
+    encodeOutput(value)
+    return true
+  } catch (error) {
+    if (error instanceof UnstorableError) return false
+    throw error
+  }
 }
 
 /** Throws if the kinds do not fit the JSON. */
@@ -80,7 +93,7 @@ function encodeObject(value: object, place: string, outer: Set<object>): Encoded
     case 'Object':
       return encodeMembers(value, place, outer)
     default:
-      throw new TypeError(`${place} is an instance of ${name}`)
+      throw new UnstorableError(`${place} is an instance of ${name}`)
   }
 }
 
@@ -96,7 +109,7 @@ function classOf(value: object): string {
 function encodeMembers(value: object, place: string, outer: Set<object>): Encoded {
   const symbols = Object.getOwnPropertySymbols(value)
   if (symbols.some((key) => Object.prototype.propertyIsEnumerable.call(value, key))) {
-    throw new TypeError(`${place} has a symbol as a key`)
+    throw new UnstorableError(`${place} has a symbol as a key`)
   }
   const json = (Array.isArray(value) ? [...value] : { ...value }) as Record<string, unknown>
   const keys = Object.keys(json)
