@@ -1,7 +1,8 @@
 /** Which trims stop a read that has begun. Each read has got its first event before the removal, and needs further fetches. */
 import type { LogEvent } from '../src/contract/api/log-event.js'
-import type { ReadTopics } from '../src/contract/api/read-api.js'
+import type { EventReader, ReadTopics } from '../src/contract/api/read-api.js'
 import { isMissedByRead } from '../src/contract/read/read-gaps.js'
+import { Reader } from '../src/contract/read/reader.js'
 import { assert, assertEqual } from './assert.js'
 import type { Subject, Suite } from './suite.js'
 
@@ -75,6 +76,18 @@ export function overtakenReadTests({ group, test }: Suite): void {
         assertEqual(events.filter(({ topic }) => topic === 'shop/orders').length, orderCount)
     })
 
+    // Only a log in this process lets a test wait between two steps of `toArray`.
+    test('does not make toArray repeat for a topic that it lacks', inProcess, async ({ log }) => {
+      await addOrders(log)
+      for (const topics of selections) {
+        await log.append('shop/jobs', 'job')
+        const reader = log.read(topics)
+        const attempts = afterFirstStep(reader, () => emptyJobs(log))
+        assertEqual((await reader.toArray()).length, orderCount, 'the number of events')
+        assertEqual(attempts(), 1, 'the number of attempts')
+      }
+    })
+
     test(
       'does not count if it deletes a topic that a follower has not reached',
       long,
@@ -84,15 +97,9 @@ export function overtakenReadTests({ group, test }: Suite): void {
         const loops = await beginEach(
           selections.map((topics) => log.read(topics, { follow: true })),
         )
-        const deleting = async (): Promise<void> => {
-          await log.deleteTopic('shop/jobs')
-          await log.append('shop/orders', 'last')
-        }
-        const [counts] = await Promise.all([
-          Promise.all(loops.map((loop) => countEvents(loop))),
-          deleting(),
-        ])
-        assertEqual(counts, [orderCount, orderCount, orderCount])
+        await log.deleteTopic('shop/jobs')
+        await log.append('shop/orders', 'last')
+        for (const loop of loops) assertEqual(await countEvents(loop), orderCount)
       },
     )
   })
@@ -108,6 +115,24 @@ async function addOrders(log: Log): Promise<bigint> {
 
 function emptyJobs(log: Log): Promise<unknown> {
   return log.trim('shop/jobs', { before: 'end' })
+}
+
+/** Makes the reader wait for a removal after its first step. The returned function counts the reader's attempts. */
+function afterFirstStep(reader: EventReader, remove: () => Promise<unknown>): () => number {
+  assert(reader instanceof Reader, 'The log has a reader of its own')
+  let attempts = 0
+  reader.divert = (ranges) => {
+    if (++attempts > 1) return ranges
+    const next = ranges.next.bind(ranges)
+    ranges.next = async () => {
+      ranges.next = next
+      const first = await next()
+      await remove()
+      return first
+    }
+    return ranges
+  }
+  return () => attempts
 }
 
 /** Takes the first event of each reader. */
