@@ -270,6 +270,15 @@ describe('a cursor that polls', () => {
     expect([write.mock.calls.length, streams.mock.calls.length, unary()]).toEqual([4, 1, []])
   })
 
+  it('makes the server check its page with the object that has taken it over', async () => {
+    const { cursor } = await startStreaming({})
+    const begin = vi.spyOn(Cursor.prototype, 'begin')
+    const missedTo = vi.spyOn(Cursor.prototype, 'missedTo')
+    await cursor.read().toArray()
+    expect(missedTo).toHaveBeenCalledOnce()
+    expect(missedTo.mock.contexts[0]).toBe(begin.mock.contexts[0])
+  })
+
   it('fences a failed commit that arrives after its next read has begun', async () => {
     const { cursor, commit, events } = await startStreaming({})
     await cursor.read({ limit: 1 }).toArray()

@@ -10,28 +10,31 @@ import {
   queryFromMessage,
 } from '@goethe/protocol'
 import { type Position, isGoetheError } from '@goethe/core'
-import type { ServedLog } from '../store/served-log.js'
+import type { ServedCursor, ServedLog } from '../store/served-log.js'
 
 export async function openCursor(
   log: ServedLog,
-  {
-    topic,
-    consumer,
-    from,
-    hold,
-    boundedHold,
-    match,
-    ifUnused,
-    skipTrimmed,
-    session,
-  }: messages.OpenCursorRequest,
+  request: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
-  const cursor = log.cursor(topic, consumer, {
+  return await beginCursor(cursorToOpen(log, request), request)
+}
+
+export function cursorToOpen(
+  log: ServedLog,
+  { topic, consumer, hold, boundedHold, match, skipTrimmed, session }: messages.OpenCursorRequest,
+): ServedCursor {
+  return log.cursor(topic, consumer, {
     hold: wantedHold(hold, boundedHold),
     skipTrimmed,
     session: session === 0n ? undefined : Number(session),
     ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
+}
+
+export async function beginCursor(
+  cursor: ServedCursor,
+  { from, ifUnused }: messages.OpenCursorRequest,
+): Promise<messages.OpenCursorResponse> {
   const position = positionFromMessage(from)
   if (ifUnused && position !== undefined) {
     await cursor.saveStart?.(position)

@@ -7,10 +7,10 @@ import {
   messages,
   notEmpty,
   positionToMessage,
-  queryFromMessage,
   readTopicsFromMessage,
   selectorToMessage,
 } from '@goethe/protocol'
+import { beginCursor, cursorToOpen } from './cursor-service.js'
 import type { StreamCall } from './grpc-stream.js'
 import { asBlocks } from './read-blocks.js'
 import { bytesIn, eventsIn, highestIdIn, readOptions } from './read-service.js'
@@ -25,16 +25,18 @@ export const nothingRead: ReadPage['read'] = { ranges: [], beganAfter: undefined
 
 type PageRequest = Pick<messages.PageRequest, 'number' | 'read' | 'load'>
 
-/** Returns the fields about the page of OpenCursorResponse. */
-export async function cursorPage(
+/** Answers OpenCursor, together with the first page of the cursor's read. */
+export async function openCursorWithPage(
   call: StreamCall,
-  { topic, consumer, match, pageLimit, skipTrimmed }: messages.OpenCursorRequest,
-  after: bigint,
-): Promise<Pick<messages.OpenCursorResponse, 'page' | 'pageIsChecked'>> {
+  request: messages.OpenCursorRequest,
+): Promise<messages.OpenCursorResponse> {
+  const { topic, match, pageLimit, skipTrimmed } = request
+  const cursor = cursorToOpen(call.log, request)
+  const opened = await beginCursor(cursor, request)
   const read: messages.ReadRequest = {
     $typeName: 'goethe.v1.ReadRequest',
     topics: selectorToMessage(topicsOfCursor(topic)),
-    from: positionToMessage({ after }),
+    from: positionToMessage({ after: opened.id }),
     match,
     attributes: true,
     mergedBlocks: true,
@@ -45,9 +47,9 @@ export async function cursorPage(
   }
   if (pageLimit) read.limit = pageLimit
   const page = await pageOf(call, { number: 0n, read, load: false })
-  const pageIsChecked =
-    !skipTrimmed && (await hasMissedNothing(call.log, topic, consumer, queryFromMessage(match)))
-  return { page: eventLogMethods.readPages.response.encode([page]), pageIsChecked }
+  opened.pageIsChecked = !skipTrimmed && (await hasMissedNothing(() => cursor))
+  opened.page = eventLogMethods.readPages.response.encode([page])
+  return opened
 }
 
 /** Never rejects. */

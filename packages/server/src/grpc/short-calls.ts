@@ -7,7 +7,7 @@ import { outsideOfSpans } from '../observe/tracing.js'
 import { CallRecord, type SurfaceCall, beginCall } from './grpc-call.js'
 import type { StreamCall } from './grpc-stream.js'
 import { titleOf } from './method-definition.js'
-import { cursorPage } from './pages.js'
+import { openCursorWithPage } from './pages.js'
 import { ReceivedMessage } from './received-message.js'
 import { unaryServices } from './unary-services.js'
 
@@ -49,20 +49,11 @@ export function shortCalls(opening: StreamCall, stream: SurfaceCall): RunCall {
       const call = isFirst ? opening : await beginCall(context, caller)
       const message = new ReceivedMessage(method, bytes, context.config.limits.messageBytesMax)
       const keepsOrder = context.database === undefined
-      const response = await message.use(call, async (request) => {
-        const result = await serve(call.log, request, keepsOrder)
-        if (
-          path === openCursor.path &&
-          (request as messages.OpenCursorRequest).pageLimit !== undefined
-        ) {
-          const opened = result as messages.OpenCursorResponse
-          const reading = { ...call, signal: opening.signal }
-          Object.assign(
-            opened,
-            await cursorPage(reading, request as messages.OpenCursorRequest, opened.id),
-          )
-        }
-        return result
+      const response = await message.use(call, (request) => {
+        const toOpen = request as messages.OpenCursorRequest
+        return path === openCursor.path && toOpen.pageLimit !== undefined
+          ? openCursorWithPage({ ...call, signal: opening.signal }, toOpen)
+          : serve(call.log, request, keepsOrder)
       })
       return method.response.encode(response)
     }

@@ -73,7 +73,8 @@ async function* pageText(
   const limit = Math.min(options.limit ?? pageEvents, pageEventsMax)
   // One event more than the page has shows whether there is a next page.
   const signal = request.call.gone
-  const events = logOf(request).read(topics, { ...options, limit: limit + 1, signal })
+  const log = logOf(request)
+  const events = log.read(topics, { ...options, limit: limit + 1, signal })
   let text = format.start
   let count = 0
   let bytes = 0
@@ -106,7 +107,7 @@ async function* pageText(
   const next = hasMore ? last && nextOf(last, options) + nextSuffix : undefined
   const isChecked =
     checkCursor !== undefined &&
-    (await hasMissedNothing(logOf(request), topics, checkCursor, options.match))
+    (await hasMissedNothing(() => log.cursor(topics, checkCursor, { match: options.match })))
   return text + format.end(next, point, isChecked || undefined)
 }
 
