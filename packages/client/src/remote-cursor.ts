@@ -41,8 +41,10 @@ function withTimeStarts(
   const saveStart = transport.saveStart?.bind(transport)
   return {
     ...transport,
-    begin: async (from, signal) =>
-      transport.begin(isDate(from) ? await starts.toSend(selector, from, signal) : from, signal),
+    begin: (from, signal) =>
+      isDate(from)
+        ? starts.toSend(selector, from, signal).then((start) => transport.begin(start, signal))
+        : transport.begin(from, signal),
     ...(saveStart && {
       saveStart: async (from) =>
         saveStart(isDate(from) ? await starts.toSend(selector, from) : from),

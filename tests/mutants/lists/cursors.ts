@@ -73,4 +73,18 @@ export const mutants: Mutant[] = [
     after: '',
     title: 'behind the last commit',
   },
+  {
+    name: 'a poll overlooks the loss in its cached record',
+    ...losses,
+    file: 'packages/core/src/level/cursor/cursor.ts',
+    before: 'if (missedTo(record, this.#match) !== undefined) return false',
+    after: '',
+  },
+  {
+    name: 'a poll overlooks the trim in the cached state of its topic',
+    ...losses,
+    file: 'packages/core/src/level/cursor/cursor.ts',
+    before: ' && state.trimmed.sequence <= record.sequence',
+    after: '',
+  },
 ]

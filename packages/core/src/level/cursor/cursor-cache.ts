@@ -28,6 +28,10 @@ export class CursorCache {
     return this.#states.keys()
   }
 
+  peek(topic: string, consumer: string): CursorRecord | undefined {
+    return this.#states.get(`${topic}:${consumer}`)?.record
+  }
+
   clear(): void {
     this.#states.clear()
   }

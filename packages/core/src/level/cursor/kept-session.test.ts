@@ -21,6 +21,25 @@ test('a read of the owner writes nothing', async () => {
 })
 
 test.for([
+  ['orders', undefined],
+  ['orders', { types: ['Placed'] }],
+  ['*', undefined],
+] as const)('the loss check of %s with %j reads nothing', async ([topics, match]) => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', { type: 'Placed', payload: 'a' })
+  const readsOfPoll = async (skipTrimmed: boolean): Promise<number> => {
+    const cursor = log.cursor(topics, `mailer-${skipTrimmed}`, { match, skipTrimmed })
+    for await (const event of cursor.read()) await cursor.commit(event)
+    const before = log.status().storeReads
+    expect(await cursor.read().toArray()).toEqual([])
+    // A server asks this after each page.
+    if (!skipTrimmed) expect(await cursor.missedTo()).toBe(0n)
+    return log.status().storeReads - before
+  }
+  expect(await readsOfPoll(false)).toBe(await readsOfPoll(true))
+})
+
+test.for([
   ['orders', true],
   ['*', false],
 ] as const)(
