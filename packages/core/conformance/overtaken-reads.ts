@@ -121,7 +121,7 @@ function emptyJobs(log: Log): Promise<unknown> {
 function afterFirstStep(reader: EventReader, remove: () => Promise<unknown>): () => number {
   assert(reader instanceof Reader, 'The log has a reader of its own')
   let attempts = 0
-  reader.divert = (ranges) => {
+  reader.replaceRanges = (ranges) => {
     if (++attempts > 1) return ranges
     const next = ranges.next.bind(ranges)
     ranges.next = async () => {
