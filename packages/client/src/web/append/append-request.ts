@@ -21,7 +21,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     first!.changes === undefined &&
     first!.idempotency === undefined &&
     first!.keys === undefined
-  if (!isRaw) return { method: 'POST', path: '/append-all', body: appendJson(entries) }
+  if (!isRaw) return jsonRequest('/append-all', [entries], ([body]) => body!)
   const { topic, payloads, expect, producer, time } = first!
   return {
     method: 'POST',
@@ -39,8 +39,25 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
   }
 }
 
+/** The request for several appends, each of which gets its own outcome. */
+export function seriesRequest(appends: readonly (readonly AppendPart[])[]): WebRequest {
+  return jsonRequest('/append-each', appends, (bodies) => `{"appends":[${bodies.join(',')}]}`)
+}
+
+function jsonRequest(
+  path: string,
+  appends: readonly (readonly AppendPart[])[],
+  join: (bodies: string[]) => string,
+): WebRequest {
+  const bodyOf = (withChecks: boolean): string =>
+    join(appends.map((entries) => appendJson(entries, withChecks)))
+  const hasChecks = appends.some((entries) => entries.some(({ unless }) => unless?.needsAll))
+  const bodyWithoutChecks = hasChecks ? () => bodyOf(false) : undefined
+  return { method: 'POST', path, body: bodyOf(true), bodyWithoutChecks }
+}
+
 /** The body of `POST /v1/append-all`. */
-export function appendJson(entries: readonly AppendPart[]): string {
+function appendJson(entries: readonly AppendPart[], withChecks: boolean): string {
   const head = JSON.stringify({ ...entries[0]!.idempotency, entries: [] }).slice(0, -2)
-  return `${head}${entries.map(entryJson).join(',')}]}`
+  return `${head}${entries.map((entry) => entryJson(entry, withChecks)).join(',')}]}`
 }

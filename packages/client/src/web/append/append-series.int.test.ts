@@ -1,4 +1,5 @@
 import { EventLog, GoetheError, type Receipt } from '@goethe/core'
+import { needsAllKey } from '@goethe/core/internal'
 import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
@@ -217,4 +218,20 @@ test('the server refuses one idempotency key for a whole series', async () => {
     body: JSON.stringify({ appends: [{ entries: [{ topic: 'a', events: [{ data: 1 }] }] }] }),
   })
   expect([response.status, await storedTimes()]).toEqual([400, []])
+})
+
+test('the append of a command keeps its check for retentions in a series', async () => {
+  await log.setRetention('limited', { count: 100 })
+  await using own = client()
+  await Promise.all(burst(own, 6))
+  paths = []
+  const unless = { match: { tags: ['seat'] }, [needsAllKey]: true }
+  const appends = ['free', 'limited'].map((topic) =>
+    own.append(topic, 'x', { time: start, unless }),
+  )
+  expect(await Promise.allSettled(appends)).toMatchObject([
+    { status: 'fulfilled' },
+    { reason: { code: 'GOETHE_EVENT_NOT_FOUND' } },
+  ])
+  expect(paths).toEqual(['/v1/append-each'])
 })

@@ -8,6 +8,7 @@
 import { doubledMs } from '@goethe/core/internal'
 import { type Problem, errorOfProblem, withOrigin } from '../answers.js'
 import type { Requests } from '../requests.js'
+import { seriesRequest } from './append-request.js'
 import type { BatchAttempts } from './batch-attempts.js'
 import type { ReceiptJson } from './batch.js'
 
@@ -80,8 +81,7 @@ export class AppendSeries {
   }
 
   async #request(series: readonly BatchAttempts[], deadline: number): Promise<Result[]> {
-    const body = `{"appends":[${series.map(({ batch }) => batch.json).join(',')}]}`
-    const request = { method: 'POST', path: '/append-each', body } as const
+    const request = seriesRequest(series.map(({ batch }) => batch.entries))
     const patience = { deadline, signal: undefined }
     const { results } = await this.#requests.answer<{ results: Result[] }>(request, patience)
     // This throws if something else than a server has responded, such as a test's mock.

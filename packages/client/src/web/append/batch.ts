@@ -4,7 +4,7 @@ import { type AppendPart, AppendReceipt } from '@goethe/core/internal'
 import { hasTime, isRepeatable } from '../../append/append-traits.js'
 import type { NumberedAppend } from '../../append/producer-pool.js'
 import type { WebRequest } from '../requests.js'
-import { appendJson, appendRequest } from './append-request.js'
+import { appendRequest } from './append-request.js'
 
 /** An append that the program waits for. */
 export interface Call {
@@ -51,12 +51,12 @@ export class Batch {
   }
 
   get request(): WebRequest {
-    return appendRequest(this.#entries)
+    return appendRequest(this.entries)
   }
 
-  /** The batch as an element of a series. */
-  get json(): string {
-    return appendJson(this.#entries)
+  get entries(): AppendPart[] {
+    const { also = [], ...first } = this.part
+    return [first, ...also] as AppendPart[]
   }
 
   /** Gives each caller its part of the receipts. */
@@ -84,11 +84,6 @@ export class Batch {
   halves(): Batch['calls'][] {
     const middle = this.calls.length >> 1
     return [this.calls.slice(0, middle), this.calls.slice(middle)]
-  }
-
-  get #entries(): AppendPart[] {
-    const { also = [], ...first } = this.part
-    return [first, ...also] as AppendPart[]
   }
 
   #alone(): readonly AppendPart[] {

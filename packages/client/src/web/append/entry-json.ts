@@ -12,13 +12,13 @@ import {
 import { textOfBytes } from '../payload.js'
 import { idText } from '../query.js'
 
-/** Writes an entry of `POST /v1/append-all`. */
-export function entryJson(part: AppendPart): string {
+/** Writes an entry of `POST /v1/append-all`. Without checks, it lacks `needsAll`. */
+export function entryJson(part: AppendPart, withChecks: boolean): string {
   const { topic, payloads, attributes, expect, unless, producer, time, keepRecords } = part
   const head = JSON.stringify({
     topic,
     expect: expect === undefined ? undefined : expectText(expect),
-    unless: unless && conflictJson(unless),
+    unless: unless && conflictJson(unless, withChecks),
     producerId: producer?.id,
     producerSequence: producer?.sequence,
     time: time === undefined ? undefined : idText(time),
@@ -73,10 +73,12 @@ function eventJson(
   return `{${fields}}`
 }
 
-function conflictJson({ selector, query, after }: CheckedConflict): object {
+function conflictJson(conflict: CheckedConflict, withChecks: boolean): object {
+  const { selector, query, after, needsAll } = conflict
   return {
     in: topicsArgument(selector),
     after: String(after),
     match: query && itemsOf(query),
+    needsAll: withChecks ? needsAll : undefined,
   }
 }

@@ -37,6 +37,8 @@ export function withoutGaps(
 }
 
 export class WebReader<Event extends LogEvent = LogEvent> implements DisposableReader<Event> {
+  /** A page does not tell whether a removal has overtaken it. */
+  readonly mayBeTorn: boolean = true
   readonly #open: () => EventSource | Promise<EventSource>
   readonly #signal: AbortSignalLike | undefined
   readonly #readsAgain: boolean

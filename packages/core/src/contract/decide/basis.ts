@@ -75,6 +75,8 @@ export class Basis<State> {
   readonly #topicsWithoutRetention: readonly string[]
   /** The reason to refuse the state that the last version has given. */
   #incompleteError: GoetheError | ArgumentError | undefined
+  /** True while a decision resumes its state. Its append or `confirm` then checks the retention of its own topic. */
+  #defersOwnRetention = false
   #unexplainedConflicts = 0
   #tally!: Tally<State>
   #snapshotHead: Pick<FoldPlace, 'headCount' | 'headId'> | undefined
@@ -182,7 +184,7 @@ export class Basis<State> {
 
   /**
    * Whether to ask the log for trims and retentions before the append. Usually the append's condition `needsAll` makes
-   * the log check them. But it may not arrive: at release 0.14, or over HTTP, whose readers have no `mayBeTorn`.
+   * the log check them. But it may not arrive: at release 0.14, or at a program's own log, whose readers lack `mayBeTorn`.
    */
   #asksBeforeAppend(reader: EventReader): boolean {
     if (this.#lacksOtherTopic) return true
@@ -227,6 +229,7 @@ export class Basis<State> {
     const kept = isSafe ? states.get<State>(key) : undefined
     const start = kept ?? (place && { state: copyState(snapshot.state).state, place })
     if (start !== undefined) this.#begin(start, sample)
+    this.#defersOwnRetention = this.#versionLacksOwnRetention && consistency === 'local'
     if (start?.place.version === undefined || !(await this.#advance(consistency))) {
       states?.delete(key)
       await this.#foldAll()
@@ -235,7 +238,8 @@ export class Basis<State> {
       this.snapshotDropped = 'eventsGone'
     }
     // A decision then meets the events that come during its callback, whether a state was kept or not.
-    if (this.#tally.place.version !== undefined) this.isCurrent = false
+    if (this.#tally.place.version !== undefined || this.#defersOwnRetention) this.isCurrent = false
+    this.#defersOwnRetention = false
     // An erasure may have come after the last version.
     const isLate =
       this.#feed?.hasSince(this.#mark, this.selector) ?? isErasedAfter(erasure, this.selector)
@@ -265,7 +269,7 @@ export class Basis<State> {
   async confirm(): Promise<boolean> {
     const { place, redactedCount } = this.#tally
     const { count, lastId, version } = place
-    const asked = version || this.#feed ? undefined : await this.#version()
+    const asked = version || this.#feed ? undefined : await this.#version(undefined, false)
     const isRight = version
       ? await this.#advance('linearizable')
       : await (asked ? this.#confirmByEnds(asked) : this.#confirmByFeed())
@@ -464,14 +468,17 @@ export class Basis<State> {
   async #ask(before: Version | undefined, isAfterRead: boolean): Promise<Version | undefined> {
     const { signal } = this.options
     const asked = versionOf(this.#log, this.topics, before, signal)
-    // The version of a prefix tells of no retention.
-    const asksForOwn =
-      isAfterRead && this.selector.type === 'prefix' && this.#topicsWithoutRetention.length > 0
+    const asksForOwn = isAfterRead && !this.#defersOwnRetention && this.#versionLacksOwnRetention
     const [version, named = version] = asksForOwn
       ? await Promise.all([asked, versionOf(this.#log, literally(this.#topic), undefined, signal)])
       : [await asked]
     this.#incompleteError = this.#needsAll ? this.#trimError(version) : this.#retentionError(named)
     return version
+  }
+
+  /** The version of a prefix tells of no retention. */
+  get #versionLacksOwnRetention(): boolean {
+    return this.selector.type === 'prefix' && this.#topicsWithoutRetention.length > 0
   }
 
   #trimError(version: Version | undefined): GoetheError | undefined {

@@ -7,6 +7,7 @@ import {
   GoetheError,
   type ReadTopics,
 } from '@goethe/core'
+import { needsAllKey } from '@goethe/core/internal'
 import type { FastifyRequest } from 'fastify'
 import { parseEventTime } from '../parameters/position.js'
 
@@ -36,7 +37,7 @@ export interface ConflictJson {
 
 /** The conditions of an entry of an append to several topics. */
 export interface EntryConditions extends CommonConditions {
-  unless?: ConflictJson
+  unless?: ConflictJson & { needsAll?: boolean }
   keepRecords?: boolean
 }
 
@@ -55,7 +56,12 @@ export function conditionsOfEntry(
   now: bigint,
 ): AppendConditions & { time?: bigint | Date | undefined } {
   const common = { ...commonConditions(conditions, now), keepRecords }
-  return unless === undefined ? common : { ...common, unless: conflictOfJson(unless) }
+  if (unless === undefined) return common
+  const { needsAll, ...conflict } = unless
+  return {
+    ...common,
+    unless: { ...conflictOfJson(conflict), ...(needsAll && { [needsAllKey]: true }) },
+  }
 }
 
 export function conflictOfJson({ after, ...events }: ConflictJson): ConflictingEvents {

@@ -73,24 +73,38 @@ export const eventInput = {
   minProperties: 1,
 }
 
+const conflictProperties = {
+  match: {
+    ...queryItem,
+    type: ['object', 'array'],
+    items: queryItem,
+    description: 'The events that conflict, or several such items. Default: all events',
+  },
+  in: {
+    ...object({ prefix: { type: 'string' } }, ['prefix']),
+    type: ['string', 'object', 'array'],
+    items: { type: 'string' },
+    description:
+      'A topic, a list of topics, * for all, or {"prefix": "order-"}. Default: the topic of the entry',
+  },
+  after: { ...idSchema, description: 'An id; only later events conflict. Default: all' },
+}
+
 export const conflictingEvents = {
-  ...object({
-    match: {
-      ...queryItem,
-      type: ['object', 'array'],
-      items: queryItem,
-      description: 'The events that conflict, or several such items. Default: all events',
-    },
-    in: {
-      ...object({ prefix: { type: 'string' } }, ['prefix']),
-      type: ['string', 'object', 'array'],
-      items: { type: 'string' },
-      description:
-        'A topic, a list of topics, * for all, or {"prefix": "order-"}. Default: the topic of the entry',
-    },
-    after: { ...idSchema, description: 'An id; only later events conflict. Default: all' },
-  }),
+  ...object(conflictProperties),
   description: 'Appends only if there is no such event',
+}
+
+const conflictOfEntry = {
+  ...conflictingEvents,
+  properties: {
+    ...conflictProperties,
+    needsAll: {
+      type: 'boolean',
+      description:
+        "For a decision on all events of the topics. The append fails with GOETHE_EVENT_NOT_FOUND if one of them is trimmed, or with 'match', if a named one has a retention",
+    },
+  },
 }
 
 export const recurrenceProperties = {
@@ -134,7 +148,7 @@ export const appendAllBody = object(
             description: 'May be empty beside schedule or unschedule',
           },
           ...conditionProperties,
-          unless: conflictingEvents,
+          unless: conflictOfEntry,
           schedule: {
             type: 'array',
             items: object({ ...nameProperties, ...scheduleProperties }, ['key', 'event']),
