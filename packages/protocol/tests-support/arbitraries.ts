@@ -186,6 +186,7 @@ const details: fc.Arbitrary<GoetheErrorDetails> = fc.record(
     retryDelayMs: number,
     leader: text,
     leaderUrl: text,
+    isOvertaken: fc.constant(true),
   },
   { requiredKeys: [] },
 )

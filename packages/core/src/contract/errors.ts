@@ -89,6 +89,8 @@ export interface GoetheErrorDetails {
   idempotencyKey?: string
   /** GOETHE_CONFLICT of a COMMIT in PostgreSQL: true if the log has stored this append before, under its idempotency key. */
   repeated?: boolean
+  /** GOETHE_EVENT_NOT_FOUND: true if a trim has overtaken a read. A new read gets the remaining events. */
+  isOvertaken?: boolean
   /** GOETHE_PRODUCER_SEQUENCE: the sequence that would be accepted next. */
   expectedSequence?: number
   /** GOETHE_LIMIT, GOETHE_READ_ONLY, GOETHE_UNAVAILABLE: when to try again, in milliseconds. */

@@ -53,6 +53,7 @@ export function errorToMessage({ code, message, details }: GoetheError): ErrorMe
     leaderUrl,
     idempotencyKey: details.idempotencyKey ?? '',
     needsNewerServer: details.needsNewerServer ?? false,
+    isOvertaken: details.isOvertaken ?? false,
     issuesJson: details.issues === undefined ? '' : JSON.stringify(details.issues),
     ...(firstId !== undefined && { firstId }),
     ...(firstSequence !== undefined && { firstSequence: BigInt(firstSequence) }),
@@ -81,6 +82,7 @@ export function errorFromMessage(message: ErrorMessage): GoetheError {
   if (message.retryDelayMs !== undefined) details.retryDelayMs = Number(message.retryDelayMs)
   if (message.issuesJson !== '') details.issues = JSON.parse(message.issuesJson) as SchemaIssue[]
   if (message.needsNewerServer) details.needsNewerServer = true
+  if (message.isOvertaken) details.isOvertaken = true
   if (isErrorCode(message.code)) return new GoetheError(message.code, message.message, { details })
   return new GoetheError('GOETHE_INTERNAL', `${message.code}: ${message.message}`, { details })
 }

@@ -49,23 +49,21 @@ export class SequenceGaps {
   }
 }
 
-const missedText = 'This read has missed events'
-
 export function missedByRead(
   topic: string,
   gap?: { firstSequence: number; lastSequence: number },
 ): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_NOT_FOUND',
-    `${missedText} of topic '${topic}', because they were removed before it got them. To keep such events, use a ` +
+    `This read has missed events of topic '${topic}', because they were removed before it got them. To keep such events, use a ` +
       "cursor with 'hold: true'. To skip them, pass 'skipTrimmed: true'",
-    { details: { topic, ...gap } },
+    { details: { topic, isOvertaken: true, ...gap } },
   )
 }
 
 /** True for `missedByRead`, also from a server. Without `follow`, `toArray` then reads again. */
 export function isMissedByRead(error: unknown): boolean {
-  return isGoetheError(error, 'GOETHE_EVENT_NOT_FOUND') && error.message.includes(missedText)
+  return isGoetheError(error) && error.details.isOvertaken === true
 }
 
 /**

@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/error.proto.
  */
 export const file_goethe_v1_error: GenFile = /*@__PURE__*/
-  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSK/AwoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBARIXCg9pZGVtcG90ZW5jeV9rZXkYDSABKAkSGgoSbmVlZHNfbmV3ZXJfc2VydmVyGA4gASgIEhMKC2lzc3Vlc19qc29uGA8gASgJQgoKCF9sYXN0X2lkQhAKDl9sYXN0X3NlcXVlbmNlQhQKEl9leHBlY3RlZF9zZXF1ZW5jZUIRCg9fcmV0cnlfZGVsYXlfbXNCCwoJX2ZpcnN0X2lkQhEKD19maXJzdF9zZXF1ZW5jZUIUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw");
+  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSLVAwoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBARIXCg9pZGVtcG90ZW5jeV9rZXkYDSABKAkSGgoSbmVlZHNfbmV3ZXJfc2VydmVyGA4gASgIEhMKC2lzc3Vlc19qc29uGA8gASgJEhQKDGlzX292ZXJ0YWtlbhgQIAEoCEIKCghfbGFzdF9pZEIQCg5fbGFzdF9zZXF1ZW5jZUIUChJfZXhwZWN0ZWRfc2VxdWVuY2VCEQoPX3JldHJ5X2RlbGF5X21zQgsKCV9maXJzdF9pZEIRCg9fZmlyc3Rfc2VxdWVuY2VCFFoSZ29ldGhlL3YxO2dvZXRoZXYxYgZwcm90bzM");
 
 /**
  * Why something failed, for programs.
@@ -121,6 +121,13 @@ export type Error = Message<"goethe.v1.Error"> & {
    * @generated from field: string issues_json = 15;
    */
   issuesJson: string;
+
+  /**
+   * GOETHE_EVENT_NOT_FOUND: a trim has overtaken a read with `refuse_gaps`. A new read gets the remaining events.
+   *
+   * @generated from field: bool is_overtaken = 16;
+   */
+  isOvertaken: boolean;
 };
 
 /**
