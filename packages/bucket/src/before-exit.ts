@@ -1,4 +1,7 @@
-/** Uploads wait for timers that keep no process alive, so a program that runs out of work would leave them undone. */
+/**
+ * Lets each writer *rest* when the program runs out of work: it uploads its last writes and releases the bucket.
+ * Uploads wait for timers that keep no process alive, so they would otherwise be left undone.
+ */
 
 interface Writer {
   readonly isAtRest: boolean
@@ -8,14 +11,14 @@ interface Writer {
 const writers = new Set<Writer>()
 const busy = new WeakSet<Writer>()
 
-/** Returns the function that takes this back. */
+/** Returns the function that unregisters the writer. */
 export function restBeforeExit(writer: Writer): () => void {
   if (writers.size === 0) process.on('beforeExit', restAll)
   writers.add(writer)
   return () => forget(writer)
 }
 
-/** The event comes again after each attempt. */
+/** Node.js emits `beforeExit` again after each attempt, because the attempt gave it new work. */
 function restAll(): void {
   for (const writer of writers) {
     if (writer.isAtRest || busy.has(writer)) continue

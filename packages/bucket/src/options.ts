@@ -20,13 +20,15 @@ export interface BucketOptions extends BucketAddress {
 
 /** Sizes and times that only tests change. */
 const limits = {
-  /** Bytes of the writes in a link, and of the entries in a part, before compression. */
+  /** Bytes of the writes in one upload (a link), and of one piece (a part) of a checkpoint, before compression. */
   objectBytes: 8 * 1024 * 1024,
-  /** A shorter chain is not worth a checkpoint. */
+  /** Fewer bytes of links are not worth a checkpoint, which is a full copy of the log. */
   checkpointBytes: 64 * 1024 * 1024,
+  /** So many small links are also copied into one object, a roll, which saves a restore requests. */
   rollLinks: 128,
-  /** How often a writer looks for a knock, and how long a newcomer waits for its answer. */
+  /** How often a writer looks for a knock, which is the request of a newcomer that wants to replace it. */
   knockMs: 2000,
+  /** How long a newcomer waits for the response to its knock. */
   silenceMs: 10_000,
   /** How long a newcomer waits for a writer that answers, but has not shipped its last writes. */
   handoverMs: 10 * 60_000,

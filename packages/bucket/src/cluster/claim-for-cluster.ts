@@ -1,4 +1,8 @@
-/** Begins the turn of a leader: it restores a cluster without a log, or finds where the bucket's copy ends. */
+/**
+ * Makes a cluster's leader the writer of the bucket. It restores a cluster that has no log, or finds where the bucket's
+ * copy ends. Then it *claims* the bucket: it appends a link, one of the numbered uploads that form the bucket's chain,
+ * which fences the previous writer. The result is a `Shipper`, which does the uploads.
+ */
 import type { EpochNames, LeaderJournal } from '@goethe/core/internal'
 import { anotherLog } from '../directory/log-directory.js'
 import type { Link } from '../format/link.js'
@@ -31,7 +35,7 @@ export async function lacksLog(
   )
 }
 
-/** What all claims of one turn share. */
+/** What all claims of one leader share during its epoch. */
 interface Leader {
   readonly journal: LeaderJournal
   readonly names: EpochNames
@@ -108,10 +112,10 @@ export async function continueAndClaim(
   const link = (await firstLink(bucket)) && (await lastLink(bucket))
   // If this member still leads, a higher epoch belongs to a copy of the cluster.
   const isLater = link !== undefined && (epochOfWriter(journal, link) ?? 0) > journal.epoch
-  const stranger = isLater && (await leads(settings, journal)) ? link.writer : undefined
+  const foreignWriter = isLater && (await leads(settings, journal)) ? link.writer : undefined
   const check = (link: Link): ClusterPosition => {
     if (link.log !== undefined && link.log !== logId) throw anotherLog(bucket.url)
-    const position = continuedPosition(journal, names.all, link, bucket.url, stranger)
+    const position = continuedPosition(journal, names.all, link, bucket.url, foreignWriter)
     if (!position.isOwed) onFound(position.lsn)
     return position
   }
@@ -141,7 +145,7 @@ async function claimAt(
     token: newToken(journal),
     logId: await source.logId(),
     needsCheckpoint: () => current().isOwed === true,
-    isHeir: (link) => (epochOfWriter(journal, link) ?? Infinity) <= journal.epoch,
+    isSuccessor: (link) => (epochOfWriter(journal, link) ?? Infinity) <= journal.epoch,
     adviceOn: (link) => (epochOfWriter(journal, link) === undefined ? undefined : formerLeader),
     knownUntil: () => settings.bucket.now() - lead.ageMs,
     positionOf({ kind, opensGap }, last) {

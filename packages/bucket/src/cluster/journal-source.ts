@@ -1,3 +1,8 @@
+/**
+ * Lets a cluster's leader upload from its journal, which is the replication log. A position names an entry by its log
+ * sequence number (`lsn`) and epoch. A link is one upload, and a gap is a range of writes that no link has, so that
+ * only a snapshot can supply them.
+ */
 import type { EpochNames, JournalPlace, LeaderJournal } from '@goethe/core/internal'
 import type { Link } from '../format/link.js'
 import type { BucketSettings } from '../options.js'
@@ -28,7 +33,10 @@ export class JournalSource implements Source<ClusterPosition> {
     return this.positionOf(this.#journal.applied())
   }
 
-  /** Gives up soon, because a write waits for ever without enough followers. A store without a log stays empty. */
+  /**
+   * Stores a random name for the current epoch, which tells it from the same epoch in a copy of the cluster. It gives
+   * up soon, because a write waits for ever without enough followers. A store without a log stays empty.
+   */
   async nameEpoch(): Promise<void> {
     if (this.#names.hasOwn || (await this.logId()) === undefined) return
     const { bucket, knockMs } = this.#settings

@@ -1,4 +1,8 @@
-/** The work of one leader on the bucket. No failure ends it, and none holds up a cluster that has its log. */
+/**
+ * The work of one leader on the bucket, from its election until it steps down. It claims the bucket, which makes it the
+ * only writer, and starts a `Shipper` for the uploads. After a failure it claims again, so no failure ends this work,
+ * and none holds up a cluster that has its log.
+ */
 import { type BucketStatus, GoetheError, isGoetheError } from '@goethe/core'
 import {
   type BucketTurn,
@@ -23,11 +27,12 @@ export class LeaderTurn implements BucketTurn {
   readonly #lead: ConfirmedLead
   /** The last entry that the bucket has. Until the bucket tells, the whole journal counts as missing. */
   #foundLsn = 0
-  /** Each claim has its own, because a shipper that stops ends its bucket. */
+  /** Each claim gets new settings, because a shipper that stops closes the `bucket` in them. */
   #settings: BucketSettings
   #shipper: Shipper<ClusterPosition> | undefined
   #claiming: Promise<Shipper<ClusterPosition>> | undefined
   #isReady = false
+  /** True once a running writer has refused to give up the bucket. */
   #wasRefused = false
   #ended: GoetheError | undefined
 
@@ -56,7 +61,7 @@ export class LeaderTurn implements BucketTurn {
   }
 
   async shipOwn(): Promise<void> {
-    if (this.#ownStatus().error === undefined) await (await this.#claimed()).flush()
+    if (this.#localStatus().error === undefined) await (await this.#claimed()).flush()
   }
 
   async purge(): Promise<void> {
@@ -64,7 +69,7 @@ export class LeaderTurn implements BucketTurn {
   }
 
   status(): BucketStatus {
-    const status = this.#ownStatus()
+    const status = this.#localStatus()
     const { doubtMs, error } = this.#lead
     return {
       ...status,
@@ -88,7 +93,7 @@ export class LeaderTurn implements BucketTurn {
    * Compares the bucket with this member's store. The role is never 'stopped', because the cluster takes writes
    * whatever happens to its bucket.
    */
-  #ownStatus(): BucketStatus {
+  #localStatus(): BucketStatus {
     const { bucket } = this.#settings
     const failure = this.#jobs.error
     const status = this.#shipper?.status() ?? {
@@ -138,8 +143,9 @@ export class LeaderTurn implements BucketTurn {
         : continueAndClaim(settings, leader, (lsn) => (this.#foundLsn = lsn))
     const shipper = await settings.bucket.awaited(claim).catch((error: unknown) => {
       this.#wasRefused ||= isGoetheError(error, 'GOETHE_LOCKED')
-      // No entry of the journal can follow a bucket that has diverged, and none waits for ever.
-      const isOverdue = this.#ownStatus().behindMs > settings.holdMs
+      // Let the members drop their journal entries: none can follow a bucket that has diverged, and none is kept for
+      // ever.
+      const isOverdue = this.#localStatus().behindMs > settings.holdMs
       if (isOverdue || isGoetheError(error, 'GOETHE_DIVERGED'))
         journal.shipped(journal.applied().lsn)
       throw error

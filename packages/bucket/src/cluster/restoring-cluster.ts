@@ -1,6 +1,7 @@
 /**
- * A cluster without a log, as the target of a chain. The leader replicates what it downloads. A mark in the store
- * keeps every member from opening the log, and tells the next leader where to continue.
+ * Restores a bucket into a cluster that has no log. The leader downloads the links, which are the bucket's numbered
+ * uploads, and replicates their changes. A mark in the store keeps every member from opening the log, and tells the
+ * next leader where to continue.
  */
 import {
   type JournalOperation,
@@ -34,7 +35,7 @@ export class RestoringCluster implements Target {
     this.#gatherBytes = Math.min(objectBytes, entryBytesMax)
   }
 
-  /** Resolves with undefined if no restore is under way. */
+  /** Resolves with undefined if no restore is in progress. */
   async mark(): Promise<{ reached?: Reached } | undefined> {
     const value = await this.#journal.get(markKey)
     return value && (JSON.parse(Buffer.from(value).toString()) as { reached?: Reached })
@@ -44,6 +45,7 @@ export class RestoringCluster implements Target {
     return (this.#reached = (await this.mark())?.reached)
   }
 
+  /** An empty cluster cannot have written any link. */
   adopts(): boolean {
     return false
   }

@@ -11,10 +11,12 @@ interface Role extends LogBucket {
   close(): Promise<void>
 }
 
-/** The database of a log with a bucket. */
+/**
+ * The database of a log with a bucket. It connects the log to the bucket's writer or replica, and closes both together.
+ */
 export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
   bucket: Role | undefined
-  /** With this, the log erases its own files although it is read-only. */
+  /** Set in a replica. It lets the log erase redacted bytes from its own files, although the log is read-only. */
   declare localCopy?: { database: BucketLevel; prefix: Uint8Array; keepAlive: typeof keepAlive }
   onClose: () => void = () => undefined
   /** True in a server, whose clients retry GOETHE_UNAVAILABLE and so reach the next writer. */

@@ -13,13 +13,13 @@ export async function* differences(
   const pages = stored[Symbol.asyncIterator]()
   let page: readonly Entry[] | undefined = []
   let at = 0
-  const turn = async (): Promise<void> => {
+  const nextPage = async (): Promise<void> => {
     do page = (await pages.next()).value as readonly Entry[] | undefined
     while (page?.length === 0)
     at = 0
   }
   try {
-    await turn()
+    await nextPage()
     for await (const part of wanted) {
       const found: Difference[] = []
       for (const operation of part) {
@@ -31,7 +31,7 @@ export async function* differences(
           if (order > 0) break
           if (order === 0) old = value
           else found.push({ type: 'del', key, replaces: true })
-          if (++at === page.length) await turn()
+          if (++at === page.length) await nextPage()
         }
         const { type, key, value } = operation
         if (old === undefined || Buffer.compare(old, value) !== 0)
@@ -39,7 +39,7 @@ export async function* differences(
       }
       yield found
     }
-    for (; page !== undefined; await turn())
+    for (; page !== undefined; await nextPage())
       yield page.slice(at).map(([key]) => ({ type: 'del', key, replaces: true }))
   } finally {
     await pages.return?.()

@@ -1,4 +1,11 @@
-/** A directory as the target of a chain. It tells from its upload position whether it continues the chain, or has left it. */
+/**
+ * A log's directory as the target of downloads from a bucket. The bucket has a chain of numbered uploads, the links.
+ * The directory stores an *upload position*, up to which the bucket has its writes. From that it tells whether it
+ * continues the chain, or has diverged from it.
+ *
+ * A *turn* is the time for which one opening of the directory is the bucket's writer. It has a random token, which its
+ * links carry. A position counts *groups*, the batches that the store writes to its files together.
+ */
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
 import {
@@ -22,7 +29,7 @@ import { bucketError } from '../objects/bucket-error.js'
 /** What the directory remembers in its upload position. */
 export interface Note extends Shipped {
   readonly url: string
-  /** True while the entries are a mix of two states. */
+  /** True while a checkpoint, which is a full copy, has replaced only some of the entries. */
   readonly isMixed?: boolean
 }
 
@@ -104,6 +111,7 @@ export class LogDirectory implements Target {
     return end !== undefined && ((link.position as Position | undefined)?.group ?? 0) <= end.group
   }
 
+  /** True if this directory has written the link, and so need not apply it. Throws if the link is of another log. */
   adopts(link: Link): boolean {
     if (link.log !== undefined && this.#logId !== undefined && link.log !== this.#logId)
       throw this.upload.state?.isIncomplete
@@ -114,7 +122,7 @@ export class LogDirectory implements Target {
     if (link.position === undefined) return false
     const position = link.position as Position
     if (position.group > this.position.group) this.position = position
-    // Data follows a gap only when its checkpoint is complete.
+    // A gap is a range of writes that no link has. Data follows it only when a checkpoint with them is complete.
     if (link.gap > (this.note!.reached?.gap ?? 0))
       this.needsCheckpoint = this.upload.state!.isLapsed === true
     return true
@@ -213,7 +221,10 @@ export class LogDirectory implements Target {
     this.#level.emit('write', written)
   }
 
-  /** Links do not delete the packs of this directory, which would then keep redacted events. */
+  /**
+   * A pack is a compressed copy of events, which each store makes for itself. So links do not delete the packs of this
+   * directory, which would then keep redacted events.
+   */
   async #packDeletions(): Promise<WriteOperation[]> {
     if (!this.#mayHavePacks) return []
     const deletions: WriteOperation[] = []

@@ -1,6 +1,6 @@
 /**
- * The result of some batches: for each key its last value, or that it was deleted. Links and parts have the same
- * encoding; see docs/internals/storage.md.
+ * The net result of some batches: for each key its last value, or that it was deleted. It is the body of a link (an
+ * incremental upload) and of a part (a piece of a checkpoint). docs/internals/storage.md has the encoding.
  */
 import { crc32Of, isPackKey, putVarint, varintEnd, varintOf } from '@goethe/core/internal'
 import { compress, decompress } from './compression.js'
@@ -39,6 +39,7 @@ export class Changes {
   /** Like `add`, for one key. */
   set(key: Uint8Array, value: Uint8Array | undefined): void {
     const name = textOfKey(key)
+    // Packs are compressed copies of events, which each store makes for itself.
     if (isPackKey(name)) return
     this.#last.set(name, value)
     this.#keyBytes += name.length + numberBytesMax
@@ -98,11 +99,11 @@ class PlainWriter {
 
   /** Returns the number that tells its length, and whether its checksum is left out. */
   #putValue(value: Uint8Array): number {
-    const isSealed = endsWithChecksum(value)
-    const kept = isSealed ? value.length - checksumBytes : value.length
+    const hasChecksum = endsWithChecksum(value)
+    const kept = hasChecksum ? value.length - checksumBytes : value.length
     this.#bytes.set(value, this.#valuesEnd)
     this.#valuesEnd += kept
-    return 2 * kept + (isSealed ? 2 : 1)
+    return 2 * kept + (hasChecksum ? 2 : 1)
   }
 }
 

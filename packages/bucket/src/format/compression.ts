@@ -1,10 +1,13 @@
-/** The body of a link or a part. Both forms end with the size of their content; see docs/internals/storage.md. */
+/**
+ * Compresses the bodies of the bucket's objects with gzip or Brotli. Both forms end with the size of their content; see
+ * docs/internals/storage.md.
+ */
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
 
 /** A trip through the thread pool takes longer than the work on fewer bytes. */
 const inlineBytesMax = 8 * 1024
-/** Brotli saves a quarter of the bytes. It takes several times as long, which only a calm log can spare. */
+/** Brotli saves a quarter of the bytes. It takes several times as long, which only a quiet log can spare. */
 const brotliBytesMax = 1024 * 1024
 /** No gzip begins with this byte. */
 const brotliMark = 0

@@ -1,4 +1,7 @@
-/** The object `knock`. A newcomer puts its request there, and the writer replaces that with its answer. */
+/**
+ * The object `knock`, through which two processes talk. A newcomer, which wants to become the bucket's writer, puts its
+ * request there, and the running writer replaces that with its response.
+ */
 import { isGoetheError } from '@goethe/core'
 import type { Bucket } from '../objects/bucket.js'
 import { unseal } from './link.js'

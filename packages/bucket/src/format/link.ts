@@ -1,4 +1,14 @@
-/** An object is a line with a hash and a header in JSON, and then a body. See docs/internals/storage.md. */
+/**
+ * The objects of a bucket. Each is a line with a hash and a header in JSON, and then a body; `seal` builds that. See
+ * docs/internals/storage.md.
+ *
+ * - A *link* is a numbered upload, with the log's changes or a message of the writer. It has the hash of the link
+ *   before, so the links form a *chain*.
+ * - A *checkpoint* is a full copy of the log as of one link. Its entries are stored in *parts*.
+ * - A *roll* is a copy of consecutive small links in one object, which saves a restore requests.
+ * - A *turn* is the time for which one process is the writer. A *knock* is another process's request to replace it.
+ * - A *collection* deletes the objects that precede a checkpoint.
+ */
 import { createHash } from 'node:crypto'
 import type { Bucket } from '../objects/bucket.js'
 import { names } from './names.js'
@@ -29,7 +39,7 @@ export interface LinkHeader {
   readonly previous: string
   /** The last link before which writes are missing, or 0. Data follows it only when a checkpoint has them. */
   readonly gap: number
-  /** How much the links since the last checkpoint weigh, in bytes. */
+  /** The cost of restoring the links since the last checkpoint: their bytes, plus a fixed amount for each. */
   readonly weight: number
   /** A collection has deleted what precedes the checkpoint with this number. */
   readonly collected?: number | undefined
@@ -51,7 +61,7 @@ export interface LoadedLink {
   readonly body: Buffer
 }
 
-/** The entries of the log behind a link. */
+/** A full copy of the log's entries as of a link. */
 export interface Checkpoint {
   readonly link: Link
   /** The hash of each part. */

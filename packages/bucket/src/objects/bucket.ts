@@ -17,7 +17,9 @@ const timerMsMax = 2 ** 31 - 1
 /** So many deletions are in flight together. */
 export const deletionsMax = 16
 
-/** A suspended machine stops its monotonic clock, and the other one may be set back. */
+/**
+ * A reading of both clocks, because a suspended machine stops its monotonic clock, and the wall clock may be set back.
+ */
 export type Moment = readonly [wallMs: number, elapsedMs: number]
 
 /** Tells damage in the bucket from damage in the store that reads it. */
@@ -119,8 +121,9 @@ export class Bucket {
   }
 
   /**
-   * Like `create`, for a copy of events that no restore needs yet. A successor may have purged these events. So this
-   * calls `checkTurn` before each attempt and at the end, and deletes the object if that rejects with GOETHE_FENCED.
+   * Like `create`, for a copy of events that no restore needs yet. The next writer may have purged these events. So
+   * this calls `checkTurn`, which checks that the caller is still the writer, before each attempt and at the end. It
+   * deletes the object if that rejects with GOETHE_FENCED.
    */
   async createCopy(
     name: string,

@@ -1,7 +1,8 @@
 /**
- * The folder of the links that a log has read or written. Its path may lead to another one later: after the end of a
- * mount that has covered an older copy, or after a change of a link. The accepted folder changes only by a proof, and
- * a call counts only if it began and ended in that folder.
+ * Notices when the path of a `file://` bucket leads to another folder than before, as after an unmount that uncovers an
+ * older copy, or after a change of a symbolic link. It watches the folder of the links, which are the log's numbered
+ * uploads. It accepts another folder only if the links there continue those that the log has seen, and a call counts
+ * only if it began and ended in the accepted folder.
  */
 import type { BigIntStats } from 'node:fs'
 import { readFile, readdir, stat } from 'node:fs/promises'
@@ -61,13 +62,17 @@ export class ChainFolder {
     return true
   }
 
-  /** Another inode counts as the same folder after a new mount, and when an operator asks for a full copy. */
+  /**
+   * True if the folder that is now at the path may replace the accepted one: it is empty, because an operator asks for
+   * a full copy, or it has the same chain of links, as after a new mount.
+   */
   async #continues({ name, bytes }: SeenLink): Promise<boolean> {
     const links = (await readdir(this.#path)).filter((other) => /^\d+$/.test(other)).sort()
     const newest = links.at(-1)
     if (newest === undefined) return true
     if (links.includes(name)) return (await readFile(join(this.#path, name))).equals(bytes)
-    // A collection may have deleted a reader's link. For a writer, later links are those of a rival or of a fork.
+    // Garbage collection may have deleted a reader's link. For a writer, later links are those of another writer or of
+    // a fork.
     if (this.#hasWritten || newest < name) return false
     const chain = chainOf(bytes)
     return chain !== undefined && chain === chainOf(await readFile(join(this.#path, newest)))

@@ -1,6 +1,6 @@
 /**
- * A directory as a bucket. A missing mount must not count as empty. So the parent must exist at first, and the folder
- * of the links from the moment that it was seen.
+ * A directory as a bucket. A missing mount must not count as an empty bucket. So the parent must exist at first. The
+ * folder `chain`, which has the log's uploads (the links), must exist from the moment that it was seen.
  */
 import { randomUUID } from 'node:crypto'
 import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/promises'

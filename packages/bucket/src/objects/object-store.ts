@@ -1,3 +1,4 @@
+/** What a log needs from the storage behind a bucket, which is S3 or a directory, and the errors that both share. */
 import type { GoetheError, GoetheErrorDetails } from '@goethe/core'
 import { bucketError } from './bucket-error.js'
 
@@ -70,7 +71,7 @@ export interface ObjectStore {
 }
 
 export const pageObjectsMax = 1000
-const gonePlaces = new WeakSet<GoetheError>()
+const goneErrors = new WeakSet<GoetheError>()
 
 /** `hasAdvice` says that the reason names its remedy. */
 export function unavailable(url: string, reason: string, { hasAdvice = false } = {}): GoetheError {
@@ -79,15 +80,15 @@ export function unavailable(url: string, reason: string, { hasAdvice = false } =
   })
 }
 
-/** The whole place of a log is missing. It may come back, like a mount, but nothing proves that it will. */
+/** The whole bucket or directory is missing. It may come back, like a mount, but nothing proves that it will. */
 export function placeGone(url: string, reason: string): GoetheError {
   const error = unavailable(url, reason, { hasAdvice: true })
-  gonePlaces.add(error)
+  goneErrors.add(error)
   return error
 }
 
 export function isPlaceGone(error: GoetheError): boolean {
-  return gonePlaces.has(error)
+  return goneErrors.has(error)
 }
 
 export function unusable(

@@ -36,8 +36,8 @@ export class NoCredentials extends Error {
 export const answerMs = 20_000
 const renewalMs = 5 * 60_000
 const earlyMs = 60_000
-/** While the old credentials work, the source gets this rest between two questions. */
-const restMs = 1000
+/** While the old credentials work, the source is asked at most once in this time. */
+const pauseMs = 1000
 const silent =
   'the source of its credentials does not answer; check the function, the profile or the role'
 const invalid =
@@ -57,7 +57,7 @@ export class RenewedCredentials {
   readonly #elapsedMs: () => number
   readonly #waiting = new Set<() => void>()
   #kept: Kept | undefined
-  #question: { readonly answer: Promise<SigningKeys>; readonly since: number } | undefined
+  #request: { readonly answer: Promise<SigningKeys>; readonly since: number } | undefined
   #hasWorked = false
   #isClosed = false
 
@@ -75,13 +75,13 @@ export class RenewedCredentials {
     const now = this.#now()
     if (kept === undefined || now >= kept.expiresAt) return this.#inTime(this.#ask())
     if (now >= kept.renewAt) {
-      kept.renewAt = now + restMs
+      kept.renewAt = now + pauseMs
       this.#ask().catch(() => undefined)
     }
     return kept.keys
   }
 
-  /** Has the next request begin a renewal, because other keys may have more rights. */
+  /** Has the next request begin a renewal, because other keys may have more permissions. */
   doubt(keys: SigningKeys): void {
     if (this.#kept?.keys === keys) this.#kept.renewAt = 0
   }
@@ -103,16 +103,16 @@ export class RenewedCredentials {
     return Number(this.#clock.now() / 1_000_000n)
   }
 
-  /** Requests share one question, until it is overdue. */
+  /** Callers share one request to the source, until it is overdue. */
   #ask(): Promise<SigningKeys> {
     const since = this.#elapsedMs()
-    if (this.#question === undefined || since - this.#question.since >= answerMs) {
+    if (this.#request === undefined || since - this.#request.since >= answerMs) {
       const answer: Promise<SigningKeys> = this.#fetch().finally(() => {
-        if (this.#question?.answer === answer) this.#question = undefined
+        if (this.#request?.answer === answer) this.#request = undefined
       })
-      this.#question = { answer, since }
+      this.#request = { answer, since }
     }
-    return this.#question.answer
+    return this.#request.answer
   }
 
   async #fetch(): Promise<SigningKeys> {
@@ -128,7 +128,7 @@ export class RenewedCredentials {
     const keys = { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) }
     const now = this.#now()
     const expiresAt = Number(expiration) || Infinity
-    const renewAt = Math.max(Math.min(now + renewalMs, expiresAt - earlyMs), now + restMs)
+    const renewAt = Math.max(Math.min(now + renewalMs, expiresAt - earlyMs), now + pauseMs)
     this.#kept = { keys, expiresAt, renewAt }
     this.#hasWorked = true
     return keys
@@ -152,7 +152,7 @@ export class RenewedCredentials {
       }
       const stop = (): void => {
         end()
-        if (this.#question?.answer === answer) this.#question = undefined
+        if (this.#request?.answer === answer) this.#request = undefined
         reject(unavailable(this.#url, silent, { hasAdvice: true }))
       }
       const cancel = this.#clock.setTimer(stop, answerMs, 'background')

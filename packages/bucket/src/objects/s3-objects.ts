@@ -42,6 +42,10 @@ export class S3Objects implements ObjectStore {
   readonly #place: S3Place
   readonly #connections: S3Connections
   readonly #credentials: RenewedCredentials
+  /**
+   * The actions that have succeeded. If the server refuses one of them later, that may be an outage, and not a wrong
+   * setup.
+   */
   readonly #worked = new Set<Action>()
   /** A delete marker reveals versioning even to credentials that may not read the setting. */
   #hasLeftMarker = false

@@ -1,4 +1,10 @@
-/** Brings a copy of a log to the end of the chain. Restores, replicas and new writers all do so. */
+/**
+ * Brings a copy of a log up to date with a bucket, for restores, replicas and new writers. It loads a checkpoint, which
+ * is a full copy, and then applies the chain of numbered uploads after it, the *links*.
+ *
+ * A *gap* is a range of writes that no link has, so that only a checkpoint can supply them. It has the number of the
+ * link after it. A *roll* is a copy of many small links in one object. A *collection* deletes old objects.
+ */
 import { type GoetheError, isGoetheError } from '@goethe/core'
 import { type Operation, decodeChanges } from '../format/changes.js'
 import {
@@ -84,7 +90,7 @@ export class ChainReader {
     const found = await getLink(this.#bucket, number).catch(ifDamaged(null))
     // The next link tells whether a damaged one was the same.
     if (found === null || found?.link.hash === hash) return
-    // Only a late claim can take the number of a link that was collected.
+    // Only a late claim, the first link of a would-be writer, can reuse the number of a link that was collected.
     if (found !== undefined && found.link.kind !== 'claim') throw otherHistory(this.#bucket)
     if ((await checkpointNumbers(this.#bucket, number + 1)).length > 0) return
     if (found !== undefined) throw otherHistory(this.#bucket)
@@ -93,18 +99,19 @@ export class ChainReader {
 
   /** Lists the chain, and so notices every missing link that has a successor. */
   catchUp(): Promise<void> {
-    return this.#withCheckpoints(() => this.#takeListed())
+    return this.#withCheckpoints(() => this.#applyListed())
   }
 
   /** Asks for the next links by name, which costs a tenth of a listing. */
   follow(): Promise<void> {
-    return this.#withCheckpoints(() => this.#takeNext())
+    return this.#withCheckpoints(() => this.#applyNext())
   }
 
   get #next(): number {
     return (this.reached?.link.number ?? 0) + 1
   }
 
+  /** The gap whose writes the copy still lacks, if there is one. */
   get #openGap(): number | undefined {
     const { reached } = this
     return reached && reached.link.gap > reached.gap ? reached.link.gap : undefined
@@ -121,10 +128,11 @@ export class ChainReader {
     /** The chain is known to go at least as far as this. */
     let last = 0
     let damage: unknown
-    let checkpoint = this.reached === undefined ? await this.#best(first, tried) : undefined
+    let checkpoint =
+      this.reached === undefined ? await this.#bestCheckpoint(first, tried) : undefined
     for (;;) {
       try {
-        if (checkpoint !== undefined) await this.#load(checkpoint)
+        if (checkpoint !== undefined) await this.#loadCheckpoint(checkpoint)
         else if (this.reached === undefined) await this.#beginWithNothing()
         await walk()
         if (this.#next <= last) throw damage
@@ -139,14 +147,17 @@ export class ChainReader {
         last = Math.max(last, checkpoint?.link.number ?? 0)
         if (checkpoint !== undefined) tried.add(checkpoint.link.number)
         if (this.reached !== undefined) first = Math.max(first, this.#openGap ?? this.#next)
-        checkpoint = await this.#best(first, tried)
+        checkpoint = await this.#bestCheckpoint(first, tried)
         if (checkpoint === undefined && !(hadCheckpoint && this.reached === undefined))
           throw this.#withAdvice(damage)
       }
     }
   }
 
-  async #best(first: number, tried: ReadonlySet<number>): Promise<Checkpoint | undefined> {
+  async #bestCheckpoint(
+    first: number,
+    tried: ReadonlySet<number>,
+  ): Promise<Checkpoint | undefined> {
     const intact = await intactCheckpoints(this.#bucket, first)
     const chain = this.reached?.link.chain
     if (chain !== undefined && intact.some(({ link }) => link.chain !== chain))
@@ -173,7 +184,7 @@ export class ChainReader {
     return bucketError(cause.code, message, { cause })
   }
 
-  async #load(checkpoint: Checkpoint): Promise<void> {
+  async #loadCheckpoint(checkpoint: Checkpoint): Promise<void> {
     const { link, bytes } = checkpoint
     const reached = { link, gap: link.gap }
     this.#totalBytes = this.#bytes + bytes
@@ -184,11 +195,11 @@ export class ChainReader {
   async *#decoded(bodies: AsyncIterable<Buffer> | Buffer[]): AsyncGenerator<Operation[], void> {
     for await (const body of bodies) {
       yield await decodeChanges(body)
-      this.#advance(body.length)
+      this.#reportProgress(body.length)
     }
   }
 
-  async #takeListed(): Promise<void> {
+  async #applyListed(): Promise<void> {
     let rolls: ListedObject[] | undefined
     for await (const listed of this.#bucket.pages('chain/', names.link(this.#next - 1))) {
       const sizes = new Map(listed.map(({ name, bytes }) => [numberIn(name), bytes]))
@@ -198,8 +209,8 @@ export class ChainReader {
       for await (const links of ahead(this.#downloads(sizes, rolls ?? []))) {
         for (const loaded of links) {
           if (loaded.link.number < this.#next) continue
-          if (!(await this.#take(loaded))) return
-          this.#advance(sizes.get(loaded.link.number) ?? 0)
+          if (!(await this.#applyLink(loaded))) return
+          this.#reportProgress(sizes.get(loaded.link.number) ?? 0)
         }
       }
     }
@@ -243,18 +254,18 @@ export class ChainReader {
     return Promise.all(Array.from({ length }, (_, at) => this.#link(from + at)))
   }
 
-  async #takeNext(): Promise<void> {
+  async #applyNext(): Promise<void> {
     for (let length = 1; ; length = Math.min(2 * length, windowMax)) {
       const first = this.#next
       const links = Array.from({ length }, (_, at) => getLink(this.#bucket, first + at))
       for (const loaded of await Promise.all(links)) {
-        if (loaded === undefined || !(await this.#take(loaded))) return
+        if (loaded === undefined || !(await this.#applyLink(loaded))) return
       }
     }
   }
 
-  /** Resolves with false if the link is too late. */
-  async #take({ link, body }: LoadedLink): Promise<boolean> {
+  /** Resolves with false if the link lies after the restore point. */
+  async #applyLink({ link, body }: LoadedLink): Promise<boolean> {
     if (link.chain !== (this.reached?.link.chain ?? link.chain)) throw otherHistory(this.#bucket)
     if (link.previous !== (this.reached?.link.hash ?? ''))
       throw this.#bucket.damage(names.link(link.number), 'does not follow the link before it')
@@ -271,7 +282,7 @@ export class ChainReader {
     return true
   }
 
-  #advance(bytes: number): void {
+  #reportProgress(bytes: number): void {
     this.#bytes += bytes
     this.#onProgress?.({ bytes: this.#bytes, totalBytes: Math.max(this.#bytes, this.#totalBytes) })
   }

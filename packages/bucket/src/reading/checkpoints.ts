@@ -1,3 +1,7 @@
+/**
+ * Finds the objects at which a restore can begin: the checkpoints, which are full copies of the log, and the first
+ * link, which begins the chain of numbered uploads.
+ */
 import { isGoetheError } from '@goethe/core'
 import {
   type Checkpoint,
@@ -56,8 +60,8 @@ export function partsOf(bucket: Bucket, checkpoint: Checkpoint): AsyncGenerator<
 }
 
 /**
- * The first link is a claim, so it stays for ever. If it is lost, the link of the oldest checkpoint stands in for
- * it. Resolves with undefined only if the prefix is empty.
+ * The first link is a writer's claim, which is never deleted. If it is lost, the link of the oldest checkpoint stands
+ * in for it. Resolves with undefined only if the prefix is empty.
  */
 export async function firstLink(bucket: Bucket): Promise<Link | undefined> {
   const first = intactLink(bucket, 1, await bucket.get(names.link(1)))

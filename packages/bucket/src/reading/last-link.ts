@@ -3,7 +3,10 @@ import { names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import { checkpointNumbers } from './checkpoints.js'
 
-/** Finds the end of a chain that has links. It lists few pages, however long the chain is. */
+/**
+ * Finds the newest of the bucket's numbered uploads, the links. The bucket must have one. This is a galloping search,
+ * so it lists few pages, however many links there are.
+ */
 export async function lastLink(bucket: Bucket): Promise<Link> {
   let last = (await checkpointNumbers(bucket)).at(-1) ?? 1
   for (let step = 0; ;) {

@@ -1,4 +1,7 @@
-/** Keeps a read-only log at the end of the chain. */
+/**
+ * Keeps a read-only log up to date with a bucket, by polling for the next links, which are the writer's numbered
+ * uploads. It mostly asks for them by name, which is cheap, and lists them only if some may have been deleted.
+ */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal'
 import { names } from '../format/names.js'
@@ -10,7 +13,7 @@ import { checkpointNumbers, earliestTime } from './checkpoints.js'
 
 /** Only a listing shows that several links in a row were lost. */
 const listingMs = 60_000
-const looksPerProbe = 5
+const pollsPerHoleCheck = 5
 
 export class Replica implements LogBucket {
   onError: (error: GoetheError) => void = () => undefined
@@ -18,12 +21,15 @@ export class Replica implements LogBucket {
   readonly #reader: ChainReader
   readonly #remember: () => Promise<void>
   readonly #jobs: Jobs
-  readonly #turns = new Serial()
+  readonly #lock = new Serial()
   #completeAt: Moment
   #listedAt: Moment
-  #looks = 0
+  #polls = 0
   #restorableFrom: number | undefined
-  /** The newest checkpoint that the replica has passed. A collection deletes it before any later link. */
+  /**
+   * The newest checkpoint that the replica has passed. Garbage collection deletes it before any later link. So while it
+   * exists, no link that the replica needs was collected.
+   */
   #anchor: { readonly name: string; readonly bytes: Buffer } | undefined
   #stopped: GoetheError | undefined
   #isClosed = false
@@ -83,12 +89,12 @@ export class Replica implements LogBucket {
     this.#isClosed = true
     this.#jobs.stop()
     this.#settings.bucket.end()
-    await this.#turns.settled()
+    await this.#lock.settled()
   }
 
   #follow(lists: boolean): Promise<void> {
     const { bucket } = this.#settings
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       if (this.#stopped !== undefined) throw this.#stopped
       const begun = bucket.moment()
       const before = this.#reader.reached
@@ -120,7 +126,7 @@ export class Replica implements LogBucket {
 
   /** Now and then, asks for the link after the missing one. */
   async #seesHole(): Promise<boolean> {
-    if (++this.#looks % looksPerProbe !== 0 && this.#jobs.error === undefined) return false
+    if (++this.#polls % pollsPerHoleCheck !== 0 && this.#jobs.error === undefined) return false
     const { number } = this.#reader.reached!.link
     return (await this.#settings.bucket.get(names.link(number + 2))) !== undefined
   }

@@ -1,6 +1,9 @@
 /**
- * Decides where a restore to a time ends, and what it may lack. A link has the time of its writer's clock. Where that
- * looks wrong, the time at which the bucket has stored the link decides.
+ * Decides where a restore to a time ends, and what it may lack. A link, which is one upload, has the time of its
+ * writer's clock. Where that looks wrong, the time at which the bucket has stored the link decides.
+ *
+ * A link also has `since`: the links before it have all writes that were acknowledged before that time. A claim is the
+ * first link of a writer.
  */
 import { type Checkpoint, type Link, idleSinceOf } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
@@ -99,7 +102,7 @@ export class RestorePoint {
     return last === undefined ? undefined : this.#link(last)
   }
 
-  /** The first link from this one on whose time has come. */
+  /** The first link from this one on whose time is not in the future. */
   async #firstTrusted(from: Link): Promise<Link | undefined> {
     let link: Link | undefined = from
     while (link !== undefined && this.#isInFuture(link)) link = await this.#link(link.number + 1)

@@ -1,4 +1,8 @@
-/** Checks that the bucket still has every object that a restore of the latest state needs. */
+/**
+ * Checks that the bucket still has every object that a restore of the latest state needs: the newest checkpoint (a full
+ * copy, stored in parts), and all links (numbered uploads) after it. A check usually covers only the new links. After a
+ * *suspicion*, which is any sign that objects were lost, it covers everything.
+ */
 import type { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal'
 import { getCheckpoint, noBody } from '../format/link.js'
@@ -21,7 +25,7 @@ export class Audit {
   readonly #bucket: Bucket
   readonly #chain: ChainWriter
   readonly #host: AuditHost
-  readonly #turns = new Serial()
+  readonly #lock = new Serial()
   /** The last link that a check has found. With 0, the next check begins at the newest checkpoint. */
   #through = 0
   /** The last checkpoint of this writer that a check has covered. */
@@ -47,13 +51,13 @@ export class Audit {
 
   /** Rejects with GOETHE_FENCED if the prefix belongs to another writer. */
   check(scope: 'new links' | 'all' = 'new links'): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       const suspicions = this.#suspicions
       const { number } = this.#chain.reached!.link
       const isAll = scope === 'all' || this.#host.ownCheckpoint() > this.#checkpoint
-      const isKnown = !isAll && this.#through > 0 && !this.isSuspicious
+      const isIncremental = !isAll && this.#through > 0 && !this.isSuspicious
       // A checkpoint may have made the missing link needless.
-      if (isKnown && (await this.#missingLink(this.#through, number)) === undefined)
+      if (isIncremental && (await this.#missingLink(this.#through, number)) === undefined)
         this.#through = number
       else await this.#checkAll()
       // During a full copy, a suspicion has to wait.
@@ -61,7 +65,10 @@ export class Audit {
     })
   }
 
-  /** Looks only at this writer's checkpoint, its new links and the one before, so it takes little time. A hole raises a suspicion. */
+  /**
+   * Looks only at this writer's checkpoint, its new links and the one before, so it takes little time. A missing object
+   * raises a suspicion.
+   */
   async checkOwnUploads(): Promise<void> {
     const { claim, collected, reached } = this.#chain
     const first = Math.max(this.#through, claim!.number, collected)
@@ -97,7 +104,10 @@ export class Audit {
     }
   }
 
-  /** The first link keeps other logs out of the prefix, and this writer's claim stops the one before. */
+  /**
+   * Uploads two links again if they are lost. The first link keeps other logs out of the prefix, and this writer's
+   * claim, which is its own first link, fences the writer before it.
+   */
   async #keepClaims(): Promise<void> {
     const bucket = this.#bucket
     const { link } = this.#chain.reached!

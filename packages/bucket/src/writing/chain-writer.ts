@@ -1,4 +1,7 @@
-/** Adds links to the chain, one at a time. */
+/**
+ * Adds links, which are numbered uploads, to the bucket's chain, one at a time. Each is a conditional write that fails
+ * if its number is taken. That is how a writer learns that another one has replaced it.
+ */
 import { randomUUID } from 'node:crypto'
 import type { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal'
@@ -48,7 +51,7 @@ export class ChainWriter {
   hasEnded = false
   /** True once the prefix has a chain that lacks this writer's links. */
   isOrphaned = false
-  /** Gets copies of runs of small links. */
+  /** Gets each roll, which is a copy of consecutive small links in one object. */
   onRoll: (name: string, bytes: Buffer) => void = () => undefined
   /** Gives a position to the links that have none. */
   positionOf: ((draft: Draft, last: Link | undefined) => unknown) | undefined
@@ -56,10 +59,11 @@ export class ChainWriter {
   knownUntil: (() => number) | undefined
   readonly #bucket: Bucket
   readonly #rollLinks: number
-  readonly #turns = new Serial()
+  readonly #lock = new Serial()
   /** A link that the bucket may have. No other bytes may get its number. */
   #pending: { link: Link; bytes: Buffer; draft: Draft; wasSent?: true } | undefined
-  #run: Buffer[] = []
+  /** The links for the next roll. */
+  #smallLinks: Buffer[] = []
 
   constructor(bucket: Bucket, token: string, reached: Reached | undefined, rollLinks: number) {
     this.#bucket = bucket
@@ -77,7 +81,7 @@ export class ChainWriter {
 
   /** Rejects with GOETHE_FENCED if another writer has taken the number. */
   append(draft: Draft): Promise<Link> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       await this.#send()
       if (this.hasEnded) throw bucketError('GOETHE_CLOSED', 'The log has released its bucket')
       const { kind, position, answers, content, opensGap } = draft
@@ -140,7 +144,7 @@ export class ChainWriter {
     }
   }
 
-  /** Uploads a part or a roll, unless this writer was replaced. See `Bucket.createCopy`. */
+  /** Uploads a roll or a part of a checkpoint, unless this writer was replaced. See `Bucket.createCopy`. */
   createCopy(name: string, bytes: Uint8Array): Promise<boolean> {
     const bucket = this.#bucket
     return bucket.createCopy(name, bytes, () => this.checkTurn(bucket.once(requestMsMax)))
@@ -158,9 +162,9 @@ export class ChainWriter {
     )
   }
 
-  /** Resolves when no link is in doubt. */
+  /** Repeats the upload of a link whose outcome is unknown, if there is one. */
   settle(): Promise<void> {
-    return this.#turns.run(() => this.#send())
+    return this.#lock.run(() => this.#send())
   }
 
   async #send(): Promise<void> {
@@ -175,8 +179,8 @@ export class ChainWriter {
       return next?.previous === link.hash
     }
     if (!(await this.#bucket.create(names.link(link.number), bytes, wasStored))) {
-      const rival = await this.#get(link.number).catch(() => undefined)
-      throw this.fence(rival !== undefined && rival.previous !== link.previous)
+      const other = await this.#get(link.number).catch(() => undefined)
+      throw this.fence(other !== undefined && other.previous !== link.previous)
     }
     this.#pending = undefined
     this.claim ??= { number: link.number, bytes }
@@ -196,12 +200,12 @@ export class ChainWriter {
   /** No roll spans a checkpoint, so a collection can delete each as a whole. */
   #roll({ number, kind }: Link, bytes: Buffer): void {
     const fits = kind !== 'checkpoint' && bytes.length <= rolledBytesMax
-    if (fits) this.#run.push(bytes)
-    const { length } = this.#run
+    if (fits) this.#smallLinks.push(bytes)
+    const { length } = this.#smallLinks
     if (fits && length < this.#rollLinks) return
     const last = fits ? number : number - 1
     if (length > 1 && length >= this.#rollLinks / 4)
-      this.onRoll(names.roll(last - length + 1, last), encodeRoll(this.#run))
-    this.#run = []
+      this.onRoll(names.roll(last - length + 1, last), encodeRoll(this.#smallLinks))
+    this.#smallLinks = []
   }
 }

@@ -9,7 +9,7 @@
  *    always stays, and so does a writer that is still opening or owes a checkpoint. The newcomer then gets GOETHE_LOCKED.
  * 4. A writer that leaves finishes its accepted writes, and refuses later ones with GOETHE_FENCED. It uploads the rest,
  *    and appends a `released` link (`shipper.ts`). The newcomer follows these links, so it lacks nothing. Processes
- *    without `takeOver` wait a moment, so that the one that has knocked comes first (`yieldToHeir`).
+ *    without `takeOver` wait a moment, so that the one that has knocked comes first (`yieldToSuccessor`).
  * 5. The newcomer appends a `claim` link. If somebody else has taken that number, it catches up and begins again.
  *
  * If the writer does not answer for `silenceMs`, the newcomer claims the bucket anyway. The claim takes the number of
@@ -24,7 +24,7 @@ import type { Bucket } from '../objects/bucket.js'
 import type { BucketSettings } from '../options.js'
 import type { ChainReader } from '../reading/chain-reader.js'
 import { checkpointNumbers } from '../reading/checkpoints.js'
-import { askWriter, locked, yieldToHeir } from './ask-writer.js'
+import { askWriter, locked, yieldToSuccessor } from './ask-writer.js'
 import { ChainWriter } from './chain-writer.js'
 import { probe } from './probe.js'
 
@@ -35,8 +35,8 @@ export interface Claimant {
   needsCheckpoint(): boolean
   /** Resolves with true if no acknowledged write is missing behind this last link. Default: some may be. */
   isComplete?(last: Link): Promise<boolean>
-  /** True if the claimant has the better right to follow the writer of the link, and so waits less than others. */
-  isHeir?(link: Link): boolean
+  /** True if the claimant is the expected successor of the link's writer, and so waits less than others. */
+  isSuccessor?(link: Link): boolean
   /** What a user can do if the writer of the link stays. Default: stop it, or take over. */
   adviceOn?(link: Link): string | undefined
   readonly knownUntil?: ChainWriter['knownUntil']
@@ -59,12 +59,12 @@ export async function claim(
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const seen = reader.reached?.link
     if (seen !== undefined && seen.kind !== 'released') {
-      const silenceMs = settings.silenceMs / (claimant.isHeir?.(seen) ? 2 : 1)
+      const silenceMs = settings.silenceMs / (claimant.isSuccessor?.(seen) ? 2 : 1)
       const advice = claimant.adviceOn?.(seen)
       if (!(await askWriter({ ...settings, silenceMs }, reader, claimant.token, advice))) continue
     }
     const last = reader.reached?.link
-    if (last?.kind === 'released' && !(await yieldToHeir(settings, reader))) continue
+    if (last?.kind === 'released' && !(await yieldToSuccessor(settings, reader))) continue
     if (last?.kind === 'claim') await noteClaim(bucket, last)
     const chain = new ChainWriter(bucket, claimant.token, reader.reached, rollLinks)
     chain.positionOf = claimant.positionOf
@@ -88,7 +88,7 @@ export async function claim(
   throw locked(bucket, 'it does not release the bucket')
 }
 
-/** The note keeps the claim from collection. */
+/** Creates the marker that keeps garbage collection from deleting the claim. */
 async function noteClaim(bucket: Bucket, { number }: Link): Promise<void> {
   await bucket.create(names.claim(number), noBody)
 }

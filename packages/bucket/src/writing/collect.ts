@@ -1,4 +1,7 @@
-/** Deletes what no restore needs. Garbage stays garbage, so this is harmless also after another writer took over. */
+/**
+ * Garbage collection: deletes the objects that no restore needs. Garbage stays garbage, so this is harmless even after
+ * another writer has taken over.
+ */
 import { getCheckpoint } from '../format/link.js'
 import { collectedFolders, names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
@@ -6,8 +9,8 @@ import { listCheckpoints, partsOf } from '../reading/checkpoints.js'
 import { deleteLeftovers } from './leftovers.js'
 
 /**
- * Deletes all that precedes the checkpoint `base`, except claims. It first verifies that checkpoint. It deletes no
- * object whose name a log would not give.
+ * Deletes all that precedes the checkpoint `base`, except claims, which are the uploads that fence earlier writers. It
+ * first verifies that checkpoint. It deletes no object whose name a log would not give.
  */
 export async function collect(bucket: Bucket, base: number): Promise<void> {
   const listed = (await listCheckpoints(bucket)).find(({ name }) => numberIn(name) === base)

@@ -1,6 +1,8 @@
 /**
- * A writer's side of a knock. It has its own timer and its own requests, so no upload and no backoff delays an
- * answer. The same looks tell the writer that it was replaced, or that the bucket has lost its objects.
+ * Polls the object `knock` for the writer. A newcomer that wants to become the writer puts its request there, and this
+ * replaces it with the response. One poll is called a *look*. It has its own timer and its own requests, so no upload
+ * and no backoff delays a response. The same looks tell the writer that it was replaced, or that the bucket has lost
+ * its objects.
  */
 import { randomUUID } from 'node:crypto'
 import { type GoetheError, isGoetheError } from '@goethe/core'
@@ -26,7 +28,7 @@ export interface DoorkeeperHost {
 const stallLooksMax = 5
 
 export class Doorkeeper {
-  /** Set while the place of the bucket does not exist. */
+  /** Set while the bucket, or its directory, does not exist. */
   gone: GoetheError | undefined
   /** True if the last look has failed. */
   hasFailed = false
@@ -76,7 +78,9 @@ export class Doorkeeper {
     await this.look()
   }
 
-  /** Looks until a stall is explained: the writer is in place, was replaced, or is cut off. Never rejects. */
+  /**
+   * Looks until it is clear after a stall whether this is still the writer, was replaced, or is cut off. Never rejects.
+   */
   async makeSure(): Promise<void> {
     const { bucket, knockMs } = this.#settings
     await this.look()
@@ -128,7 +132,7 @@ export class Doorkeeper {
     const objects = bucket.once(2 * silenceMs)
     const begun = bucket.moment()
     const found = decodeKnock(bucket, await objects.get(names.knock))
-    // An answer takes two such requests, and may have to wait for a look of three.
+    // A response to a knock takes two requests as slow as this one, and may first wait for a look that takes three.
     const tookMs = Math.min(bucket.ageMs(begun), 2 * silenceMs)
     const patienceMs =
       tookMs < silenceMs / 5 ? undefined : silenceMs * Math.ceil((5 * tookMs) / silenceMs)
@@ -142,8 +146,8 @@ export class Doorkeeper {
     } else if (found?.to === undefined && this.#checked !== undefined) this.#host.onSuspicion()
     if (mark !== found) await objects.put(names.knock, seal(mark).bytes)
     this.#patienceMs = patienceMs ?? 0
-    const isKnown = mark === found && mark.id === this.#checked
-    if (!isKnown) await this.#chain.checkTurn(objects)
+    const isUnchanged = mark === found && mark.id === this.#checked
+    if (!isUnchanged) await this.#chain.checkTurn(objects)
     this.#checked = mark.id
   }
 

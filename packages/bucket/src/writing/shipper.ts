@@ -1,4 +1,9 @@
-/** Runs the turn of a writer, from its claim to its release: it starts the jobs, and decides how the turn ends. */
+/**
+ * Runs a bucket's writer during its *turn*, from its claim of the bucket to its release. It starts the background jobs:
+ * `Uploads` ships (uploads) the writes, `Audit` notices lost objects, `Upkeep` takes checkpoints and collects garbage
+ * in *sweeps*, and `Doorkeeper` responds to *knocks*, the requests of processes that want to become the writer. It also
+ * decides how the turn ends: by a close, a handover or a failure.
+ */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import type { Operation } from '../format/changes.js'
 import type { Knock } from '../format/knock.js'
@@ -17,12 +22,12 @@ import { bucketError } from '../objects/bucket-error.js'
 
 const sweepMsMax = 3_600_000
 /** The next checkpoint after one has failed comes this soon. */
-const soonMs = 60_000
-/** After so many turns that were too short for their upkeep, an opening waits for it. */
+const checkpointRetryMs = 60_000
+/** After so many turns that were too short for their maintenance, an opening waits for it. */
 const unfinishedMax = 2
 const retryMs = 1000
 /** A bucket that loses so many full copies in a row is not worth another. */
-const mendRoundsMax = 3
+const repairRoundsMax = 3
 
 export class Shipper<Position> implements LogBucket {
   /** Called once, when the source must refuse all further writes with this error. */
@@ -45,10 +50,11 @@ export class Shipper<Position> implements LogBucket {
   #hasSwept = false
   /** True from a failed `rest` until the next write. */
   #hasGivenUp = false
+  /** Set from the moment that the bucket has lost an object until the next checkpoint is complete. */
   #loss: GoetheError | undefined
   #checkpointAfter = 0
   #isStaying = false
-  #isGivingWay = false
+  #isHandingOver = false
   #stopped: GoetheError | undefined
   #handover: Promise<void> | undefined
   #closing: Promise<void> | undefined
@@ -69,7 +75,7 @@ export class Shipper<Position> implements LogBucket {
     this.#audit = new Audit(settings.bucket, chain, {
       needsCheckpoint: () => this.#uploads.needsCheckpoint,
       ownCheckpoint: () => this.#uploads.lastCheckpoint,
-      onLoss: (error) => this.#mend(error),
+      onLoss: (error) => this.#repairLoss(error),
     })
     this.#upkeep = new Upkeep(settings, chain, source, this.#uploads, this.#audit)
     this.#upkeep.onVersionsKept = (error) => this.onError(error)
@@ -113,7 +119,7 @@ export class Shipper<Position> implements LogBucket {
         await Promise.all([this.#run('ship', () => this.#ship()), this.#doorkeeper.lookAnew()])
         await this.#run('audit', async () => {
           if (this.#doorkeeper.hasFailed) await this.#audit.checkOwnUploads()
-          await this.#dispelDoubts()
+          await this.#ensureIntact()
         })
       } else if (this.#closing !== undefined) throw this.#stopped
       else if (this.#handover !== undefined) await this.#uploads.flush()
@@ -156,13 +162,13 @@ export class Shipper<Position> implements LogBucket {
     this.#chain.acknowledges = true
     const ahead = new WriteAhead(this.#uploads, {
       apply,
-      persist: (work) => this.#persist('write', work),
+      persist: (work) => this.#retryThroughOutage('write', work),
       fail: (error) => this.#fail(error),
     })
     return (operations) => bucket.awaited(() => ahead.write(operations))
   }
 
-  /** See `Tenure`. */
+  /** Returns a promise for which a write must wait, if another writer may have taken over. See `Tenure`. */
   beforeWrite(): Promise<void> | undefined {
     this.#hasGivenUp = false
     return this.#stopped === undefined ? this.#tenure.beforeWrite() : undefined
@@ -191,13 +197,13 @@ export class Shipper<Position> implements LogBucket {
    */
   async rest(): Promise<void> {
     const { bucket, closeMs } = this.#settings
-    const windUp = async (): Promise<void> => {
+    const finishAndRelease = async (): Promise<void> => {
       if (this.#handover !== undefined) return this.#handover
-      await this.#windUp()
+      await this.#finishUploads()
       await this.#tenure.rest(() => this.#uploads.rest())
     }
     try {
-      await bucket.awaited(() => bucket.within(closeMs, () => this.#guarded(windUp)))
+      await bucket.awaited(() => bucket.within(closeMs, () => this.#guarded(finishAndRelease)))
     } catch (error) {
       this.#hasGivenUp = true
       if (this.status().behindBytes > 0 || this.#uploads.needsCheckpoint)
@@ -229,7 +235,7 @@ export class Shipper<Position> implements LogBucket {
       if (this.#handover !== undefined) return await this.#handover
       if (this.#stopped !== undefined) throw this.#stopped
       this.#stop(closed())
-      await this.#windUp()
+      await this.#finishUploads()
       await this.#uploads.release()
     } catch (error) {
       const isDoubted = this.#doorkeeper.gone !== undefined || this.#audit.isSuspicious
@@ -242,13 +248,13 @@ export class Shipper<Position> implements LogBucket {
     }
   }
 
-  /** Ships the rest, checks that the bucket has it, and gives the upkeep some time. */
-  async #windUp(): Promise<void> {
+  /** Ships the rest, checks that the bucket has it, and gives maintenance some time. */
+  async #finishUploads(): Promise<void> {
     const { bucket, closeMs } = this.#settings
     await this.#uploads.flush()
     if (!this.#hasStarted) return
     await Promise.all([this.#doorkeeper.lookAnew(), this.#audit.checkOwnUploads()])
-    await this.#dispelDoubts()
+    await this.#ensureIntact()
     const finish = async (): Promise<void> => {
       await this.#upkeep.settled()
       if (!this.#hasSwept) await this.#sweep()
@@ -258,13 +264,13 @@ export class Shipper<Position> implements LogBucket {
       if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) this.#chain.unfinished++
       else this.onError(asGoetheError(error))
     })
-    await this.#dispelDoubts()
+    await this.#ensureIntact()
   }
 
   /** Resolves when the bucket is not known to lack anything. */
-  async #dispelDoubts(): Promise<void> {
+  async #ensureIntact(): Promise<void> {
     for (let rounds = 0; this.#audit.isSuspicious || this.#loss !== undefined; rounds++) {
-      if (rounds >= mendRoundsMax && this.#loss !== undefined) throw this.#loss
+      if (rounds >= repairRoundsMax && this.#loss !== undefined) throw this.#loss
       await this.#uploads.flush()
       await this.#audit.check()
     }
@@ -276,7 +282,7 @@ export class Shipper<Position> implements LogBucket {
     this.#run('audit', () => this.#audit.check()).catch(() => undefined)
   }
 
-  #mend(loss: GoetheError): void {
+  #repairLoss(loss: GoetheError): void {
     this.#loss = loss
     this.#upkeep.restorableFrom = undefined
     this.#uploads.needsCheckpoint = true
@@ -294,7 +300,7 @@ export class Shipper<Position> implements LogBucket {
     this.#checkpointAfter = Infinity
     this.#run('checkpoint', () => this.#upkeep.checkpointIfHeavy()).then(
       () => (this.#checkpointAfter = 0),
-      () => (this.#checkpointAfter = bucket.now() + soonMs),
+      () => (this.#checkpointAfter = bucket.now() + checkpointRetryMs),
     )
   }
 
@@ -311,14 +317,18 @@ export class Shipper<Position> implements LogBucket {
 
   #answer(request: Knock): NonNullable<Knock['answer']> {
     const mayLeave = this.givesWay && this.#hasStarted && !this.#uploads.needsCheckpoint
-    if (request.takeOver && mayLeave && this.#stopped === undefined) void this.#giveWay(request)
-    if (this.#isGivingWay) return request.takeOver ? 'leaving' : 'staying'
+    if (request.takeOver && mayLeave && this.#stopped === undefined)
+      void this.#beginHandover(request)
+    if (this.#isHandingOver) return request.takeOver ? 'leaving' : 'staying'
     if (this.#stopped !== undefined) return 'leaving'
     if (!this.#isStaying) void this.#stay(request)
     return 'staying'
   }
 
-  /** This link stops a claim that is on its way, and refuses a newcomer whose answer another knock has replaced. */
+  /**
+   * Appends a `staying` link to the chain of uploads. It takes the number that a claim in flight would need, and it
+   * refuses a newcomer whose response another knock has overwritten.
+   */
   async #stay({ id }: Knock): Promise<void> {
     this.#isStaying = true
     const append = () => this.#chain.append({ kind: 'staying', answers: id })
@@ -326,9 +336,9 @@ export class Shipper<Position> implements LogBucket {
     this.#isStaying = false
   }
 
-  async #giveWay(request: Knock): Promise<void> {
-    if (this.#isGivingWay) return
-    this.#isGivingWay = true
+  async #beginHandover(request: Knock): Promise<void> {
+    if (this.#isHandingOver) return
+    this.#isHandingOver = true
     const { bucket, closeMs } = this.#settings
     const message = `This log has handed the bucket ${bucket.url} over to another writer, and takes no more writes. Use that writer`
     const reason = bucketError('GOETHE_FENCED', message)
@@ -338,10 +348,10 @@ export class Shipper<Position> implements LogBucket {
 
   #handOver({ id }: Knock, reason: GoetheError): void {
     this.#stop(reason)
-    this.#handover = this.#persist('ship', async () => {
+    this.#handover = this.#retryThroughOutage('ship', async () => {
       await this.#uploads.flush()
       await this.#audit.checkOwnUploads()
-      await this.#dispelDoubts()
+      await this.#ensureIntact()
       await this.#uploads.release(id)
     })
     void this.#handover
@@ -354,7 +364,7 @@ export class Shipper<Position> implements LogBucket {
   }
 
   /** A failure would lose writes or stop the log for good, so this waits out an outage, and reports it meanwhile. */
-  async #persist(job: string, work: () => Promise<void>): Promise<void> {
+  async #retryThroughOutage(job: string, work: () => Promise<void>): Promise<void> {
     // An opening has nobody to report to, so it fails.
     const waits = (error: unknown): boolean => this.#hasStarted && mayPass(error)
     const attempt = (): Promise<void> =>

@@ -1,3 +1,7 @@
+/**
+ * What the writer of a bucket needs from the store whose writes it ships (uploads), which is a directory or a cluster.
+ * A link is one upload, and a checkpoint is a full copy.
+ */
 import type { Operation } from '../format/changes.js'
 import type { Link } from '../format/link.js'
 import type { Reached } from '../reading/chain-reader.js'
@@ -46,7 +50,7 @@ export interface Source<Position> {
   snapshot(renewed?: Shipped): Promise<Snapshot<Position>>
   /** Remembers what the bucket has. The source keeps only the batches behind this position. */
   advance(position: Position, shipped: Shipped): Promise<void>
-  /** The source need not keep any batch until the next renewal. */
+  /** The source need not keep any batch until the next `snapshot` with `renewed`. */
   release(): Promise<void>
   /** Remembers whether the bucket may have a write that the source lacks. */
   noteLag?(mayLag: boolean): Promise<void>

@@ -1,4 +1,8 @@
-/** Has reads and writes wait while a writer cannot be sure that it still is the writer. */
+/**
+ * Has reads and writes wait while a writer cannot be sure that it still is the writer. That happens after a stall,
+ * until `Doorkeeper` has polled the bucket again. It also happens while the writer *rests*: it has released the bucket
+ * because the program seemed to end.
+ */
 import { Serial } from '@goethe/core/internal'
 import type { BucketSettings } from '../options.js'
 import type { ChainWriter } from './chain-writer.js'
@@ -51,7 +55,7 @@ export class Tenure {
    */
   beforeWrite(): Promise<void> | undefined {
     if (this.#resting !== undefined) return this.#resume()
-    // Each upload finds a successor.
+    // With `durability: 'bucket'` each write is uploaded first, and that fails if there is a successor.
     if (this.#chain.acknowledges) return undefined
     return this.#doorkeeper.hasStalled ? this.#look() : undefined
   }

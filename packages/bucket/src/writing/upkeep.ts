@@ -1,4 +1,8 @@
-/** Keeps restores fast and the bucket small: uploads rolls, takes checkpoints, and collects garbage. */
+/**
+ * The maintenance of a bucket, which keeps restores fast and the bucket small. It takes checkpoints (full copies),
+ * collects the garbage before them, and uploads rolls. A roll is a copy of many small links in one object, and a link
+ * is one numbered upload.
+ */
 import { type GoetheError, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal'
 import { numberIn } from '../format/names.js'
@@ -31,8 +35,8 @@ export class Upkeep<Position> {
   readonly #uploads: Uploads<Position>
   /** Runs before each collection, so that nothing is deleted from a prefix in which another log has begun. */
   readonly #audit: Audit
-  /** The work takes turns, so that none leaves an object behind a purge. */
-  readonly #turns = new Serial()
+  /** One task runs at a time, so that none uploads an object that a purge should have deleted. */
+  readonly #lock = new Serial()
 
   constructor(
     settings: BucketSettings,
@@ -51,7 +55,7 @@ export class Upkeep<Position> {
         if (numberIn(name) > chain.collected) await chain.createCopy(name, bytes)
       }
       // Without its roll, a restore only takes longer.
-      this.#turns.run(upload).catch(() => undefined)
+      this.#lock.run(upload).catch(() => undefined)
     }
   }
 
@@ -61,13 +65,13 @@ export class Upkeep<Position> {
   }
 
   checkpointIfHeavy(): Promise<void> {
-    return this.#turns.run(() => this.#checkpointIfHeavy())
+    return this.#lock.run(() => this.#checkpointIfHeavy())
   }
 
   /** Takes a checkpoint once per `history` if anything has changed, and deletes what is older. */
   sweep(): Promise<void> {
     const { bucket, historyMs } = this.#settings
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       await this.#audit.check('all')
       const { now } = await bucket.page('scratch/')
       const checkpoints = await listCheckpoints(bucket)
@@ -96,7 +100,7 @@ export class Upkeep<Position> {
 
   /** If the bucket keeps old versions, this rejects only after it has deleted all that it may. */
   purge(): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       await this.#audit.check('all')
       await this.#collect((await this.#uploads.checkpoint()).number)
       // Only a link tells the next writer which late uploads it must delete.
@@ -107,7 +111,7 @@ export class Upkeep<Position> {
   }
 
   settled(): Promise<void> {
-    return this.#turns.settled()
+    return this.#lock.settled()
   }
 
   #hasNewer(name: string): boolean {

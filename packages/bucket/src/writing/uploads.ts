@@ -1,4 +1,8 @@
-/** Turns the writes of a source into links and checkpoints. */
+/**
+ * Ships (uploads) the writes of a source, which is a directory or a cluster's journal. New batches become *links*, the
+ * numbered objects of the bucket's chain. A *checkpoint* is a full copy. If the source has dropped batches that the
+ * bucket lacks, the chain has a *gap*, which only a checkpoint can close.
+ */
 import { GoetheError, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal'
 import { Changes } from '../format/changes.js'
@@ -27,15 +31,15 @@ export class Uploads<Position> {
   readonly #settings: BucketSettings
   readonly #chain: ChainWriter
   readonly #source: Source<Position>
-  /** Those who move the position take turns. */
-  readonly #turns = new Serial()
+  /** Held by all work that moves the position. */
+  readonly #lock = new Serial()
   #position: Position
   /** The bucket has all writes before this time. */
   #completeAt: Moment
   #advancedTo = ''
   /** True while the bucket may have a link that the source lacks. The source must not remember it as reached. */
   #isAhead = false
-  /** What the source has stored about that. */
+  /** True if the source has stored that the bucket may be ahead of it. */
   #mayLag = false
 
   constructor(
@@ -62,7 +66,7 @@ export class Uploads<Position> {
 
   /** Resolves when the bucket has all earlier writes. */
   flush(): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       try {
         await this.#flush()
       } catch (error) {
@@ -80,7 +84,7 @@ export class Uploads<Position> {
     apply: (reached: Reached) => Promise<void>,
     persist: (work: () => Promise<void>) => Promise<void>,
   ): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       if (this.needsCheckpoint) await persist(() => this.#flush())
       if (!this.#mayLag) await this.#source.noteLag?.((this.#mayLag = true))
       await this.#settings.bucket.checkTime()
@@ -108,14 +112,15 @@ export class Uploads<Position> {
   async checkpoint(): Promise<Link> {
     let snapshot: Snapshot<Position> | undefined
     try {
-      const link = await this.#turns.run(async () => {
+      const link = await this.#lock.run(async () => {
         for (;;) {
           await this.#flush()
           snapshot = await this.#source.snapshot()
           const time = this.#settings.bucket.now()
           if (await this.#shipThrough(snapshot.position, time)) {
             const begun = await this.#append({ kind: 'checkpoint', time })
-            // After a collection, a source that remembers less could not find its way.
+            // Garbage collection may delete the earlier links, so the source must remember this one to continue after a
+            // restart.
             await this.#advance()
             return begun
           }
@@ -130,9 +135,9 @@ export class Uploads<Position> {
     }
   }
 
-  /** Ends the turn of this writer. The source takes no more writes. */
+  /** Releases the bucket for good. The source takes no more writes. */
   release(answers?: string): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       await this.#flush()
       this.#chain.logId ??= await this.#source.logId()
       await this.#chain.end(answers)
@@ -140,9 +145,9 @@ export class Uploads<Position> {
     })
   }
 
-  /** Lets the next writer begin without a knock, until `resume` or any other link takes that back. */
+  /** Releases the bucket, so that the next writer need not ask for it. `resume` or any other link takes that back. */
   async rest(): Promise<void> {
-    await this.#turns.run(async () => {
+    await this.#lock.run(async () => {
       await this.#flush()
       await this.#append({ kind: 'released' })
       await this.#advance()
@@ -151,7 +156,7 @@ export class Uploads<Position> {
   }
 
   resume(): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       await this.#chain.settle()
       if (this.#chain.reached!.link.kind === 'released') await this.#append({ kind: 'staying' })
     })
@@ -159,14 +164,14 @@ export class Uploads<Position> {
 
   /** Has the source remember that the bucket has no write that it lacks, if so. */
   noteCaughtUp(): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       if (this.#mayLag && !this.#isAhead) await this.#source.noteLag?.((this.#mayLag = false))
     })
   }
 
   /** Resolves with true if the bucket lacks no write. Sends no request. */
   isComplete(): Promise<boolean> {
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       if (this.needsCheckpoint || this.#chain.isOrphaned) return false
       const changes = new Changes()
       const end = await this.#source.end()
@@ -178,7 +183,7 @@ export class Uploads<Position> {
   }
 
   settled(): Promise<void> {
-    return this.#turns.settled()
+    return this.#lock.settled()
   }
 
   async #flush(): Promise<void> {

@@ -23,7 +23,7 @@ export class WriteAhead {
   readonly #uploads: Pick<Uploads<unknown>, 'writeAhead'>
   readonly #host: WriteAheadHost
   #gathered: Gathered | undefined
-  #unwritten: GoetheError | undefined
+  #failure: GoetheError | undefined
 
   constructor(uploads: Pick<Uploads<unknown>, 'writeAhead'>, host: WriteAheadHost) {
     this.#uploads = uploads
@@ -43,7 +43,7 @@ export class WriteAhead {
     let isSent = false
     const take = (): Changes => {
       this.#gathered = undefined
-      if (this.#unwritten !== undefined) throw this.#unwritten
+      if (this.#failure !== undefined) throw this.#failure
       const changes = new Changes()
       for (const batch of batches) changes.add(batch)
       isSent = true
@@ -52,8 +52,8 @@ export class WriteAhead {
     const apply = (reached: Reached): Promise<void> => host.apply(batches.flat(), reached)
     const written = this.#uploads.writeAhead(take, apply, host.persist).catch((cause: unknown) => {
       const error = asGoetheError(cause)
-      // The source lacks a link that the bucket may have, so nothing may follow it.
-      this.#unwritten ??= error
+      // The source lacks an upload that the bucket may have, so no write may follow it.
+      this.#failure ??= error
       host.fail(error)
       if (!isSent || error.code === 'GOETHE_FENCED') throw error
       const message = `${error.message}. The bucket may have this write: open the log again to find out`

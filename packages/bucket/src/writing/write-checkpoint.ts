@@ -7,7 +7,10 @@ import type { Snapshot } from './source.js'
 
 const uploadsMax = 2
 
-/** Uploads the entries behind a link. The checkpoint counts once its last object exists. */
+/**
+ * Uploads a checkpoint, which is a full copy of the log as of the upload `link`. The entries go into parts of about
+ * `partBytes`. The checkpoint counts once its last object, the list of these parts, exists.
+ */
 export async function writeCheckpoint(
   bucket: Bucket,
   chain: ChainWriter,
