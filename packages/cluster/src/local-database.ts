@@ -28,7 +28,7 @@ export async function writeBatch(
 ): Promise<void> {
   const batch = (database as unknown as Database).batch()
   if (batch.setBytes?.(writes) !== true) {
-    // Options take abstract-level as long as everything else.
+    // Options double the time that abstract-level needs for an operation, so they are left out where possible.
     const isUsual =
       database.keyEncoding().name === 'view' && database.valueEncoding().name === 'view'
     const usual = isUsual ? undefined : views

@@ -6,16 +6,16 @@ import type { Peer } from './discovery.js'
  * once. Of a member with two addresses, it keeps the first one that does not terminate.
  */
 export function peerList(peers: Iterable<Peer>): readonly Peer[] {
-  const byPlace = new Map<string, Peer>()
+  const byKey = new Map<string, Peer>()
   for (const peer of peers) {
-    const place = peer.member ?? ` ${peer.address}`
-    const other = byPlace.get(place)
+    const key = peer.member ?? ` ${peer.address}`
+    const other = byKey.get(key)
     // A member with two addresses has moved to the one that does not terminate.
     if (other === undefined || (other.isTerminating && !peer.isTerminating)) {
-      byPlace.set(place, peer)
+      byKey.set(key, peer)
     }
   }
-  return [...byPlace.entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, peer]) => peer)
+  return [...byKey.entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, peer]) => peer)
 }
 
 /** Returns a function that calls `onPeers` only if the list has changed. */

@@ -4,19 +4,22 @@ import { privateDirectoryMode, replaceFile, syncDirectory, syncHandle } from '@g
 import type { Disk, DiskFile } from './disk.js'
 
 /**
- * Opens a directory of this machine, and creates it if it does not exist. `reach` returns its path for each later
+ * Opens a directory of this machine, and creates it if it does not exist. `currentPath` returns its path for each later
  * call, or throws.
  */
-export async function nodeDisk(directory: string, reach = (): string => directory): Promise<Disk> {
+export async function nodeDisk(
+  directory: string,
+  currentPath = (): string => directory,
+): Promise<Disk> {
   await mkdir(directory, { recursive: true, mode: privateDirectoryMode })
   await syncDirectory(dirname(directory))
   return {
-    list: async () => readdir(reach()),
+    list: async () => readdir(currentPath()),
     open: async (name, create = false) =>
-      new NodeFile(await open(join(reach(), name), create ? 'wx+' : 'r+')),
-    rename: async (from, to) => replaceFile(join(reach(), from), join(reach(), to)),
-    remove: async (name) => rm(join(reach(), name)),
-    syncDirectory: async () => syncDirectory(reach()),
+      new NodeFile(await open(join(currentPath(), name), create ? 'wx+' : 'r+')),
+    rename: async (from, to) => replaceFile(join(currentPath(), from), join(currentPath(), to)),
+    remove: async (name) => rm(join(currentPath(), name)),
+    syncDirectory: async () => syncDirectory(currentPath()),
   }
 }
 

@@ -64,19 +64,19 @@ const authenticate: EtcdMethod<
 }
 
 /** The state of one call. */
-interface Run {
+interface CallState {
   /** Set when the whole call ends early: by its timeout, its signal, or `close`. */
   endedBy: EtcdFailure | undefined
   /** Set when the current server has used up its time. The call may then try another server. */
-  triedFor: EtcdFailure | undefined
+  serverTimeout: EtcdFailure | undefined
   /** Whether the current server may have received the request. */
   wasSent: boolean
   /** Ends the step that the call is waiting for. */
   onEnd: (failure: EtcdFailure) => void
 }
 
-function newRun(): Run {
-  return { endedBy: undefined, triedFor: undefined, wasSent: false, onEnd: () => undefined }
+function newCallState(): CallState {
+  return { endedBy: undefined, serverTimeout: undefined, wasSent: false, onEnd: () => undefined }
 }
 
 export class EtcdClient {
@@ -125,17 +125,17 @@ export class EtcdClient {
     request: MessageShape<Request>,
     signal?: AbortSignalLike,
   ): Promise<MessageShape<Response>> {
-    const run = newRun()
+    const state = newCallState()
     const stopLimit = this.limits.limit({
       timeoutMs: this.#timeoutMs,
       signal,
       onEnd: (error) => {
-        run.endedBy = EtcdFailure.ended(error, run.wasSent)
-        run.onEnd(run.endedBy)
+        state.endedBy = EtcdFailure.ended(error, state.wasSent)
+        state.onEnd(state.endedBy)
       },
     })
     try {
-      return await this.#tryEach(run, method, request)
+      return await this.#tryEach(state, method, request)
     } finally {
       stopLimit()
     }
@@ -146,17 +146,17 @@ export class EtcdClient {
    * metadata for requests. Rejects with an EtcdFailure.
    */
   async prepared(): Promise<{ endpoint: EtcdEndpoint; metadata: Metadata }> {
-    const run = newRun()
+    const state = newCallState()
     const stopLimit = this.limits.limit({
       timeoutMs: this.#tryMs,
       onEnd: (error) => {
-        run.endedBy = EtcdFailure.ended(error, false)
-        run.onEnd(run.endedBy)
+        state.endedBy = EtcdFailure.ended(error, false)
+        state.onEnd(state.endedBy)
       },
     })
     const { endpoint } = this
     try {
-      return { endpoint, metadata: await this.#prepare(run, endpoint) }
+      return { endpoint, metadata: await this.#prepare(state, endpoint) }
     } catch (failure) {
       this.leave(endpoint)
       throw failure
@@ -172,7 +172,7 @@ export class EtcdClient {
   }
 
   async #tryEach<Request extends DescMessage, Response extends DescMessage>(
-    run: Run,
+    state: CallState,
     method: EtcdMethod<Request, Response>,
     request: MessageShape<Request>,
   ): Promise<MessageShape<Response>> {
@@ -180,23 +180,26 @@ export class EtcdClient {
     for (let triesLeft = this.#endpoints.length; ; triesLeft--) {
       const { endpoint } = this
       const stopTimer = this.clock.setTimer(() => {
-        if (!method.isRepeatable && run.wasSent) return
-        run.triedFor = EtcdFailure.ended(this.limits.timeoutError(this.#tryMs), run.wasSent)
-        run.onEnd(run.triedFor)
+        if (!method.isRepeatable && state.wasSent) return
+        state.serverTimeout = EtcdFailure.ended(
+          this.limits.timeoutError(this.#tryMs),
+          state.wasSent,
+        )
+        state.onEnd(state.serverTimeout)
       }, this.#tryMs)
       try {
-        const metadata = await this.#prepare(run, endpoint)
-        run.wasSent = true
-        return await this.#send(run, endpoint, method, request, metadata)
+        const metadata = await this.#prepare(state, endpoint)
+        state.wasSent = true
+        return await this.#send(state, endpoint, method, request, metadata)
       } catch (error) {
         const failure = error as EtcdFailure
         if (failure.isStaleToken) endpoint.token = undefined
         else if (failure.error.code === 'GOETHE_UNAVAILABLE') this.leave(endpoint)
         const mayRepeat = method.isRepeatable || failure.isCertain
         const helps = failure.isStaleToken || failure.error.code === 'GOETHE_UNAVAILABLE'
-        if (run.endedBy !== undefined || !mayRepeat || !helps || triesLeft <= 0) throw failure
-        run.wasSent = false
-        run.triedFor = undefined
+        if (state.endedBy !== undefined || !mayRepeat || !helps || triesLeft <= 0) throw failure
+        state.wasSent = false
+        state.serverTimeout = undefined
       } finally {
         stopTimer()
       }
@@ -208,19 +211,19 @@ export class EtcdClient {
     return Math.ceil(this.#timeoutMs / this.#endpoints.length)
   }
 
-  async #prepare(run: Run, endpoint: EtcdEndpoint): Promise<Metadata> {
-    await this.#connect(run, endpoint)
+  async #prepare(state: CallState, endpoint: EtcdEndpoint): Promise<Metadata> {
+    await this.#connect(state, endpoint)
     const metadata = new Metadata()
     // Makes a server that knows no etcd leader reject requests at once.
     metadata.set('hasleader', 'true')
     if (this.#user === undefined) return metadata
-    endpoint.token ??= await this.#authenticate(run, endpoint, this.#user)
+    endpoint.token ??= await this.#authenticate(state, endpoint, this.#user)
     if (endpoint.token !== '') metadata.set('token', endpoint.token)
     return metadata
   }
 
-  #connect(run: Run, endpoint: EtcdEndpoint): Promise<void> {
-    return this.#limited(run, (resolve, reject) => {
+  #connect(state: CallState, endpoint: EtcdEndpoint): Promise<void> {
+    return this.#limited(state, (resolve, reject) => {
       endpoint.connect((failure) => {
         if (failure === undefined) resolve()
         else reject(EtcdFailure.unreachable(endpoint.address, failure))
@@ -231,13 +234,13 @@ export class EtcdClient {
 
   /** Resolves with a token, or with '' if authentication is disabled in etcd. */
   async #authenticate(
-    run: Run,
+    state: CallState,
     endpoint: EtcdEndpoint,
     user: NonNullable<EtcdOptions['user']>,
   ): Promise<string> {
     const request = create(AuthenticateRequestSchema, user)
     try {
-      const answer = await this.#send(run, endpoint, authenticate, request, new Metadata())
+      const answer = await this.#send(state, endpoint, authenticate, request, new Metadata())
       return answer.token
     } catch (failure) {
       const cause = (failure as EtcdFailure).error.cause as Partial<ServiceError> | undefined
@@ -247,13 +250,13 @@ export class EtcdClient {
   }
 
   #send<Request extends DescMessage, Response extends DescMessage>(
-    run: Run,
+    state: CallState,
     endpoint: EtcdEndpoint,
     method: EtcdMethod<Request, Response>,
     request: MessageShape<Request>,
     metadata: Metadata,
   ): Promise<MessageShape<Response>> {
-    return this.#limited(run, (resolve, reject) => {
+    return this.#limited(state, (resolve, reject) => {
       const call = endpoint.client.makeUnaryRequest(
         method.path,
         (message: MessageShape<Request>) => Buffer.from(toBinary(method.request, message)),
@@ -277,19 +280,19 @@ export class EtcdClient {
    * starts the step, and returns a function that cancels it.
    */
   #limited<Value>(
-    run: Run,
+    state: CallState,
     begin: (resolve: (value: Value) => void, reject: (failure: EtcdFailure) => void) => () => void,
   ): Promise<Value> {
     return new Promise((resolve, reject) => {
-      const ended = run.endedBy ?? run.triedFor
+      const ended = state.endedBy ?? state.serverTimeout
       if (ended !== undefined) {
         reject(ended)
         return
       }
-      const breakOff = begin(resolve, reject)
-      run.onEnd = (failure) => {
+      const cancel = begin(resolve, reject)
+      state.onEnd = (failure) => {
         reject(failure)
-        breakOff()
+        cancel()
       }
     })
   }

@@ -164,13 +164,13 @@ export class Gossip {
         this.#answer(from, body.digest)
         break
       case 'answer': {
-        this.#takeOver(from, body.states, nowMs)
+        this.#merge(from, body.states, nowMs)
         const states = body.wanted.flatMap((member) => this.#stateOf(member) ?? [])
         if (states.length > 0) this.#send(from, { type: 'states', states })
         break
       }
       case 'states':
-        this.#takeOver(from, body.states, nowMs)
+        this.#merge(from, body.states, nowMs)
         break
       default:
         unreachable(body)
@@ -188,12 +188,12 @@ export class Gossip {
     if (states.length > 0 || wanted.length > 0) this.#send(to, { type: 'answer', states, wanted })
   }
 
-  #takeOver(from: string, states: readonly MemberState[], nowMs: number): void {
+  #merge(from: string, states: readonly MemberState[], nowMs: number): void {
     for (const state of states) {
       const { clusterId } = state.report
       if (!agree(this.#own.report.clusterId, clusterId)) {
         this.#alarm(from, `${from} says that ${state.member} belongs to the cluster ${clusterId}`)
-      } else if (state.member === this.#own.member) this.#meetOwn(from, state)
+      } else if (state.member === this.#own.member) this.#handleOwnName(from, state)
       else this.#others.add(state, nowMs)
     }
   }
@@ -202,7 +202,7 @@ export class Gossip {
    * Handles a state with the name of this member that it did not send: from an earlier process, or
    * from another process with the same name.
    */
-  #meetOwn(from: string, state: MemberState): void {
+  #handleOwnName(from: string, state: MemberState): void {
     if (state.incarnation === this.#own.incarnation || !isNewer(state, this.#own)) return
     if (state.incarnation !== this.#namesake) {
       this.#namesake = state.incarnation

@@ -28,7 +28,7 @@ export interface EarlierMeta extends Pick<JournalMeta, 'storeId' | 'facts'> {
   /** The number of the oldest file. Older ones were trimmed. */
   readonly first: number
   /**
-   * All bytes before this place are durable, so a mismatch there is damage and not a cut-off write.
+   * All bytes before this position are durable, so a mismatch there is damage and not a cut-off write.
    */
   readonly durable: { readonly segment: number; readonly offset: number }
 }

@@ -50,7 +50,7 @@ export class ApiConnection {
       let status = 0
       let size = 0
       const chunks: Buffer[] = []
-      const breakOff = this.open(request, {
+      const abort = this.open(request, {
         limits,
         timeoutMs: this.#timeoutMs,
         signal,
@@ -59,7 +59,7 @@ export class ApiConnection {
         },
         onData: (bytes) => {
           size += bytes.length
-          if (size > answerBytesMax) breakOff(this.#tooLarge())
+          if (size > answerBytesMax) abort(this.#tooLarge())
           else chunks.push(bytes)
         },
         onEnd: () => {
@@ -86,13 +86,13 @@ export class ApiConnection {
     },
   ): (reason: Error) => void {
     let ended: Error | undefined
-    let breakOffExchange: ((reason: Error) => void) | undefined
-    const breakOff = (reason: Error): void => {
+    let abortExchange: ((reason: Error) => void) | undefined
+    const abort = (reason: Error): void => {
       if (ended !== undefined) return
       ended = reason
       stopLimit?.()
-      if (breakOffExchange === undefined) handler.onFailure(reason, false)
-      else breakOffExchange(reason)
+      if (abortExchange === undefined) handler.onFailure(reason, false)
+      else abortExchange(reason)
     }
     const stopLimit: (() => void) | undefined = handler.limits.limit({
       timeoutMs: handler.timeoutMs,
@@ -100,7 +100,7 @@ export class ApiConnection {
       onEnd: (error) => {
         // Wait, because `limit` may call this before it has returned `stopLimit`.
         queueMicrotask(() => {
-          breakOff(error)
+          abort(error)
         })
       },
     })
@@ -127,13 +127,13 @@ export class ApiConnection {
     // CommonJS, so a bundle gives it only a default export.
     Promise.all([this.#credentials.get(), import('undici')]).then(
       ([credentials, { default: undici }]) => {
-        if (ended === undefined) breakOffExchange = this.#send(undici, request, credentials, over)
+        if (ended === undefined) abortExchange = this.#send(undici, request, credentials, over)
       },
       (error: Error) => {
-        breakOff(error)
+        abort(error)
       },
     )
-    return breakOff
+    return abort
   }
 
   async close(): Promise<void> {

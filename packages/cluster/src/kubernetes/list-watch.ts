@@ -120,7 +120,7 @@ class ListWatch<Followed extends KubernetesObject> {
         watch: 'true',
         allowWatchBookmarks: 'true',
         resourceVersion,
-        // Vary the duration, so that not all followers list again at the same time.
+        // Vary the duration, so that not all watchers list again at the same time.
         timeoutSeconds: `${Math.ceil((this.#watchMs / 1000) * (0.75 + random() / 4))}`,
       })
     return new Promise((resolve) => {
@@ -134,7 +134,7 @@ class ListWatch<Followed extends KubernetesObject> {
       }
       const end = (ended: WatchEnd): void => {
         done(ended)
-        breakOff(new Error('The watch has ended'))
+        abort(new Error('The watch has ended'))
       }
       const idleFor = (idleMs: number): void => {
         stopIdle = clock.setTimer(() => {
@@ -142,7 +142,7 @@ class ListWatch<Followed extends KubernetesObject> {
         }, idleMs)
       }
       idleFor(timeoutMs)
-      const breakOff = connection.open(
+      const abort = connection.open(
         { method: 'GET', path },
         {
           limits,

@@ -21,7 +21,10 @@ export class AgreedClock implements ScheduleClock {
     this.#known = known
   }
 
-  /** A member that is down counts too: its last time, with what has passed since, is a time that has come. */
+  /**
+   * A time that more than half of the clocks have reached. A member that is down counts too, with its last reported
+   * time plus the time since then.
+   */
   earliest(): bigint | undefined {
     const { members, inSyncCount } = this.#known()
     const clocks = this.#clocksOf(members)

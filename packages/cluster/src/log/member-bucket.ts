@@ -1,4 +1,7 @@
-/** Runs a member's work on the bucket of its cluster. */
+/**
+ * Runs a member's work on the bucket of its cluster. Only the leader uploads, and its work during one epoch (term of
+ * leadership) is a *turn*. Other members only watch for a leader without a bucket, and for the loss of all disks.
+ */
 import type { Clock, GoetheError, LogBucket } from '@goethe/core'
 import { type BucketTurn, type ClusterBucket, inTime } from '@goethe/core/internal'
 import type { ClusterMember } from '../cluster-member.js'

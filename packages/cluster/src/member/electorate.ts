@@ -1,4 +1,7 @@
-/** The majority of members that must grant an epoch before the named leader can begin it. */
+/**
+ * The election in a cluster whose configuration names the leader. A majority of the members must *grant* (vote for) an
+ * epoch, which is a numbered term of leadership, before that leader can begin it.
+ */
 import { GoetheError } from '@goethe/core'
 import type { ClusterRecord, MemberStore } from '../record.js'
 import type { JournalPosition } from '../replica/position.js'
@@ -43,9 +46,9 @@ export class Electorate {
     const { self, members } = this.#options
     const others = members.filter((member) => member !== self.member)
     const needed = majorityOf(members.length) - 1
-    const isChosen = recovery?.epoch === epoch
+    const isRecovery = recovery?.epoch === epoch
     const answers: Named[] = []
-    const isEnough = (): boolean => !isChosen && grantsOf(answers).length >= needed
+    const isEnough = (): boolean => !isRecovery && grantsOf(answers).length >= needed
     await new Promise<void>((resolve) => {
       const asked = others.map(async (member) => {
         answers.push({ member, ...(await this.#ask(member, epoch)) })
@@ -55,7 +58,7 @@ export class Electorate {
       void Promise.all(asked).then(() => resolve())
     })
     this.#assertMajority(answers, needed, epoch)
-    if (isChosen) this.#assertComplete(answers)
+    if (isRecovery) this.#assertComplete(answers)
   }
 
   async #ask(member: string, epoch: number): Promise<Answer> {

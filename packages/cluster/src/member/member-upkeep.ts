@@ -26,7 +26,7 @@ export class MemberUpkeep {
   readonly #healer: Healer | undefined
   readonly #ending = new AbortController()
   readonly #running: Promise<void>
-  #told: readonly string[] = []
+  #reported: readonly string[] = []
 
   constructor(options: MemberUpkeepOptions) {
     this.#options = options
@@ -89,7 +89,7 @@ export class MemberUpkeep {
     const { signal } = this.#ending
     let failure: string | undefined
     for (;;) {
-      this.#tell(failure)
+      this.#report(failure)
       await pause(clock, checkMs, signal, 'background')
       if (signal.aborted || replica.status.role === 'halted') return
       if (!storage.stores.pinned.look()) return
@@ -113,13 +113,13 @@ export class MemberUpkeep {
   }
 
   /** Reports each problem once. */
-  #tell(failure: string | undefined): void {
+  #report(failure: string | undefined): void {
     const { replica, onProblem } = this.#options
     const found = [this.#damage(replica.status), replica.snapshotFailure, failure]
     const problems = found.filter((problem) => problem !== undefined)
     for (const problem of problems) {
-      if (!this.#told.includes(problem)) onProblem(`This member is unhealthy: ${problem}`)
+      if (!this.#reported.includes(problem)) onProblem(`This member is unhealthy: ${problem}`)
     }
-    this.#told = problems
+    this.#reported = problems
   }
 }

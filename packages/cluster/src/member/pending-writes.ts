@@ -9,13 +9,16 @@ export interface PendingWrite {
   reject(error: GoetheError): void
 }
 
-/** Writes that were proposed here and have no outcome yet, by their number and by their lsn. */
+/**
+ * Writes that this member has proposed and that have no outcome yet. Each has a proposal number, and later an `lsn`,
+ * the number of its entry in the journal.
+ */
 export class PendingWrites {
   readonly #writes = new Map<number, PendingWrite>()
   /**
    * Writes without an lsn, identified by their array of bytes, which the replica passes through.
    */
-  readonly #unplaced = new Set<unknown>()
+  readonly #withoutLsn = new Set<unknown>()
   readonly #lsns = new Set<number>()
   #last = 0
 
@@ -23,13 +26,13 @@ export class PendingWrites {
   add(write: PendingWrite): number {
     this.#last += 1
     this.#writes.set(this.#last, write)
-    this.#unplaced.add(write.operations)
+    this.#withoutLsn.add(write.operations)
     return this.#last
   }
 
   /** An entry with these bytes gets this lsn in the journal. */
   place(operations: unknown, lsn: number): void {
-    if (this.#unplaced.delete(operations)) this.#lsns.add(lsn)
+    if (this.#withoutLsn.delete(operations)) this.#lsns.add(lsn)
   }
 
   /** Whether a write that was proposed here waits for this entry. */
@@ -44,7 +47,7 @@ export class PendingWrites {
 
   reject(number: number, error: GoetheError): void {
     const write = this.#take(number)
-    this.#unplaced.delete(write.operations)
+    this.#withoutLsn.delete(write.operations)
     write.reject(error)
   }
 

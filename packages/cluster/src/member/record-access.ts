@@ -28,7 +28,10 @@ interface RecordAccessOptions {
   onUnreadable?(reason: string | undefined): void
 }
 
-/** Reads and changes the record for the replica. The results are inputs of the replica. */
+/**
+ * Reads and changes the cluster's record, which names the leader and the in-sync members, in the coordinator. It turns
+ * each result into an input for the replica's state machine, with the `ticket` of the request.
+ */
 export class RecordAccess {
   readonly #options: RecordAccessOptions
   #unreadable: string | undefined

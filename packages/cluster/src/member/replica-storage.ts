@@ -1,4 +1,8 @@
-/** Does the replica's work on disk: on its journal, and on the store that applies the journal. */
+/**
+ * Does the disk I/O for the replica, the state machine of replication. It writes the journal (the replicated
+ * write-ahead log), applies committed entries to the store, and installs snapshots. It reports the end of a write as an
+ * input with that write's `ticket`. An `lsn` is the number of an entry.
+ */
 import type { Clock } from '@goethe/core'
 import type { AppliedStore } from '../applied-store.js'
 import type { Journal } from '../journal/journal.js'

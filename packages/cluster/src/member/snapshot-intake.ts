@@ -80,10 +80,10 @@ export class SnapshotIntake {
   }
 
   /** Rejects if the disk fails. Then only opening the files again shows what is there. */
-  async install(place: JournalPosition): Promise<void> {
+  async install(position: JournalPosition): Promise<void> {
     const { stores, journal, onReplace, onReplaced } = this.#options
     await onReplace()
-    await journal.reset(place, async () => {
+    await journal.reset(position, async () => {
       await stores.replace()
       return stores.current.root
     })

@@ -1,6 +1,6 @@
 import type { Input } from '../replica/input.js'
 
-/** Work that effects have started and that takes time. It ends in inputs. */
+/** Tracks the I/O that the replica's state machine has asked for, and passes its outcome back as an input. */
 export class WorkInFlight {
   readonly #input: (input: Input) => void
   readonly #work = new Set<Promise<void>>()

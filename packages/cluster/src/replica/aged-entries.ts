@@ -1,4 +1,7 @@
-/** Tells which entries are old, without a time for each. */
+/**
+ * Tells which entries of the journal are old, without a time for each. It notes the number (`lsn`) of the last entry
+ * once in each period, and returns the one that it noted before.
+ */
 export class AgedEntries {
   #mark: { readonly lsn: number; readonly atMs: number } | undefined
   #lsn = 0

@@ -44,10 +44,10 @@ export class Applier {
    * Raises `commitLsn` if `lsn` is higher, and continues to apply. Returns whether it was higher.
    */
   commit(lsn: number): boolean {
-    const news = lsn > this.#commitLsn
-    if (news) this.#commitLsn = lsn
+    const isHigher = lsn > this.#commitLsn
+    if (isHigher) this.#commitLsn = lsn
     this.continue()
-    return news
+    return isHigher
   }
 
   applied(lsn: number, flushedLsn: number): void {

@@ -1,9 +1,10 @@
 /**
- * Confirms that this member is still the leader, for linearizable reads here and at followers.
+ * Confirms that this member is still the leader, for linearizable reads here and at followers. This is Raft's
+ * ReadIndex: each read raises a number that heartbeats carry, the *question*, and followers repeat the latest one.
  *
- * A later leader would be a member of the in-sync set that has promised not to answer this one any
- * more. So when the whole set has answered a question, there was no later leader when it was asked,
- * and no entry was committed beyond the leader's commit lsn of that moment.
+ * A later leader would be a member of the in-sync set that has promised not to answer this one any more. So when the
+ * whole set has answered a question, there was no later leader when it was asked, and no entry was committed beyond the
+ * leader's commit lsn (entry number) of that moment.
  */
 import type { Context } from './context.js'
 import type { Refusal } from './effect.js'

@@ -1,4 +1,8 @@
-/** Everything that a replica asks its driver to do. */
+/**
+ * Everything that a replica, the state machine of replication, asks its driver to do. The driver does the I/O, and
+ * reports the end of slow work as an input with the same `ticket`. An `lsn` is the number of an entry in the journal.
+ * The *record* names the leader and the in-sync members. The rules are in docs/internals/replication.md.
+ */
 import type { ClusterRecord } from '../record.js'
 import type { DurableFacts } from './durable-facts.js'
 import type { AppendHeader, JournalEntry, PeerMessage } from './messages.js'

@@ -1,5 +1,7 @@
 /**
- * The few facts that a member must not forget at a restart, and whether they are on disk (rule 2).
+ * The few facts that a member must not forget at a restart, like the term and the vote in Raft, and whether they are on
+ * disk (rule 2 in docs/internals/replication.md). They are its cluster, the highest epoch (term of leadership) that it
+ * has seen, its own attempt to lead, and the epoch that it has granted to another member.
  */
 import type { Effect } from './effect.js'
 import type { Rules } from './rules.js'
@@ -7,6 +9,7 @@ import type { DurableFacts } from './durable-facts.js'
 
 export class Facts {
   #facts: DurableFacts
+  /** The number of the latest write of the facts. `#persisted` is that of the latest one on disk. */
   #ticket = 0
   #persisted = 0
 

@@ -68,7 +68,7 @@ export class FollowerConfirmations {
     if (follower?.epoch !== this.#epoch) return this.#end()
     this.#confirm()
     this.#expire()
-    this.#question(follower)
+    this.#sendRequest(follower)
   }
 
   /** Confirms the reads whose lsn this member has applied. */
@@ -96,13 +96,13 @@ export class FollowerConfirmations {
     })
   }
 
-  #question(follower: Follower): void {
+  #sendRequest(follower: Follower): void {
     const { nowMs, options } = this.context
     const unanswered = this.#waiting.filter(({ lsn }) => lsn === undefined)
     if (unanswered.length === 0) return
     // The request or its answer may be lost.
-    const patienceMs = options.times.heartbeatMs * 2
-    if (this.#requestedMs !== undefined && nowMs - this.#requestedMs < patienceMs) return
+    const resendMs = options.times.heartbeatMs * 2
+    if (this.#requestedMs !== undefined && nowMs - this.#requestedMs < resendMs) return
     this.#requestedMs = nowMs
     this.#request += 1
     for (const one of unanswered) one.request ??= this.#request

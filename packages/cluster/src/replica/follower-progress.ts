@@ -1,4 +1,7 @@
-/** What the leader knows about one follower, during its epoch. */
+/**
+ * What the leader knows about one follower during its epoch (term): which entries it has, and which are in flight to
+ * it. An `lsn` is the number of an entry in the journal, and an `incarnation` identifies one process of a member.
+ */
 import type { Acknowledge, Sender } from './messages.js'
 import type { Rules } from './rules.js'
 
@@ -45,8 +48,8 @@ export class FollowerProgress {
   #inFlight: { toLsn: number; bytes: number }[] = []
   #inFlightBytes = 0
   /** The process that was the last to report the end of its journal, and the one before it. */
-  #presentedBy: string | undefined
-  #presentedBefore: string | undefined
+  #reportedBy: string | undefined
+  #reportedBefore: string | undefined
   #lastShippedMs = -Infinity
   /** Like `lastProgressMs`, but counts acknowledgements only. */
   #lastStoredMs: number
@@ -82,7 +85,7 @@ export class FollowerProgress {
    * journal.
    */
   get isPresent(): boolean {
-    return this.#presentedBy === undefined || this.#presentedBy === this.sender.incarnation
+    return this.#reportedBy === undefined || this.#reportedBy === this.sender.incarnation
   }
 
   /**
@@ -95,17 +98,17 @@ export class FollowerProgress {
    */
   presents(lastLsn: number, dueLsn: number, rules: Rules): boolean {
     const { incarnation } = this.sender
-    if (incarnation === this.#presentedBy) return false
+    if (incarnation === this.#reportedBy) return false
     // A report of the process before this one is old, and only arrived late.
-    const isNew = incarnation !== this.#presentedBefore
-    this.#presentedBefore = this.#presentedBy
-    this.#presentedBy = incarnation
+    const isNew = incarnation !== this.#reportedBefore
+    this.#reportedBefore = this.#reportedBy
+    this.#reportedBy = incarnation
     const toLsn = Math.max(this.heldLsn, dueLsn)
-    const leftLsn = rules.heldAnew(toLsn, lastLsn)
-    this.heldLsn = Math.min(this.heldLsn, leftLsn)
-    this.flushedLsn = Math.min(this.flushedLsn, leftLsn)
-    if (!isNew || leftLsn >= toLsn) return false
-    this.lost = { fromLsn: leftLsn + 1, toLsn }
+    const remainingLsn = rules.heldAnew(toLsn, lastLsn)
+    this.heldLsn = Math.min(this.heldLsn, remainingLsn)
+    this.flushedLsn = Math.min(this.flushedLsn, remainingLsn)
+    if (!isNew || remainingLsn >= toLsn) return false
+    this.lost = { fromLsn: remainingLsn + 1, toLsn }
     this.lacking = true
     return true
   }

@@ -1,9 +1,12 @@
 /**
- * A member that follows a leader, for one epoch.
+ * A member that follows a leader, for one epoch (term of leadership).
  *
- * It first makes its journal agree with the leader's (rule 9); until then it neither takes nor
- * applies entries. After that it takes entries without gaps, acknowledges those that are on its
- * disk, and applies those that the leader reports as committed.
+ * It first *reconciles*: it makes its journal, the replicated write-ahead log, agree with the leader's (rule 9). Until
+ * that is settled, it neither takes nor applies entries. After that it takes entries without gaps, acknowledges those
+ * that are on its disk, and applies those that the leader reports as committed.
+ *
+ * An `lsn` is the number of an entry. The *facts* are what a member stores about epochs, such as the highest that it
+ * has seen. The rules are in docs/internals/replication.md.
  */
 import type { Recovery } from '../record.js'
 import type { Context } from './context.js'
@@ -65,22 +68,22 @@ export class Follower {
     const { last } = journal
     if (previousLsn > last.lsn) return this.#reportGap()
     this.#gapAtLsn = -1
-    const news = entries.filter(({ lsn }) => lsn > last.lsn)
-    if (news.length > 0) {
+    const newEntries = entries.filter(({ lsn }) => lsn > last.lsn)
+    if (newEntries.length > 0) {
       if (previousLsn === last.lsn && previousEpoch !== last.epoch) {
         return this.context.halt(
           `entry ${last.lsn} is of epoch ${last.epoch} here, of epoch ${previousEpoch} on the leader`,
         )
       }
-      const ticket = journal.append(news)
-      this.context.emit({ type: 'append-journal', ticket, entries: news })
+      const ticket = journal.append(newEntries)
+      this.context.emit({ type: 'append-journal', ticket, entries: newEntries })
     }
     this.#commit(commitLsn)
     // New entries are acknowledged once they are on disk.
-    if (news.length === 0) this.acknowledge()
+    if (newEntries.length === 0) this.acknowledge()
   }
 
-  /** `recovery` is the last one that the record names. */
+  /** `recovery` describes the last time that an operator forced a member to lead, which may have lost entries. */
   reconciled({ request, answer }: Reconciled, recovery: Recovery | undefined): void {
     if (this.state !== 'reconciling' || request !== this.context.request) return
     switch (answer.type) {
@@ -90,7 +93,7 @@ export class Follower {
         this.#missed = false
         return
       case 'snapshot':
-        return this.#hasMoreThan(recovery) ? this.#keep(recovery.lsn) : this.#fetchSnapshot()
+        return this.#hasMoreThan(recovery) ? this.#haltToKeep(recovery.lsn) : this.#fetchSnapshot()
       case 'truncate':
         this.#truncate(answer.epoch, answer.lsn)
         return this.#reconcile()
@@ -177,7 +180,7 @@ export class Follower {
   #truncate(epoch: number, endLsn: number): void {
     const { journal, applier } = this.context
     const lsn = Math.min(journal.history.endOf(epoch)?.lsn ?? 0, endLsn)
-    if (lsn < applier.commitLsn) return this.#keep(lsn)
+    if (lsn < applier.commitLsn) return this.#haltToKeep(lsn)
     const ticket = journal.truncate(lsn)
     this.context.emit({ type: 'truncate-journal', ticket, lsn })
   }
@@ -193,7 +196,7 @@ export class Follower {
   }
 
   /** Halts, so that the committed entries after `lsn`, which the leader lacks, stay on this disk. */
-  #keep(lsn: number): void {
+  #haltToKeep(lsn: number): void {
     this.context.halt(
       `the leader of epoch ${this.epoch} does not have entry ${lsn + 1}, which is committed here; ` +
         'save the events of this disk with `goethe repair`, and then empty it',

@@ -1,15 +1,15 @@
 /**
- * The in-sync set as its leader knows it while changes of the record may be under way (rules 5 and
- * 6).
+ * The in-sync set, which has the stores that hold every committed entry, as the leader knows it while changes may be in
+ * flight (rules 5 and 6 in docs/internals/replication.md). The set is part of the *record*, which a coordinator such as
+ * etcd keeps. The record's *token* changes with each write, for compare-and-set.
  *
- * A change with an unknown outcome may have succeeded, or may still succeed as long as the record
- * has the same token. Until the token changes, the stored record may be any of several, and a
- * commit needs the stores of all of them.
+ * A change with an unknown outcome may have succeeded, or may still succeed as long as the record has the same token.
+ * Until the token changes, the stored record may be any of several, and a commit needs the stores of all of them.
  *
- * Within an epoch only its leader changes the record. If the leader reads a record that it cannot
- * have written, somebody has put back an older one. That record may name a store that was removed
- * since and lacks committed entries, so the leader does not adopt it. The leader writes its own
- * record again, and until that is done a commit needs the stores of both.
+ * Within an epoch only its leader changes the record. If the leader reads a record that it cannot have written,
+ * somebody has put back an older one. That record may name a store that was removed since and lacks committed entries,
+ * so the leader does not adopt it. The leader writes its own record again, and until that is done a commit needs the
+ * stores of both.
  */
 import type { ClusterRecord, MemberStore } from '../record.js'
 import { type Rules, unionOf } from './rules.js'

@@ -1,4 +1,8 @@
-/** Everything that can happen to a replica. */
+/**
+ * Everything that can happen to a replica, the state machine of replication. Its driver does the I/O, and reports the
+ * end of slow work with the `ticket` of the effect that asked for it. An `lsn` is the number of an entry in the
+ * journal. The *record* names the leader and the in-sync members. The rules are in docs/internals/replication.md.
+ */
 import type { ChangeOutcome, VersionedRecord } from '../coordinator/coordinator.js'
 import type { MemberStore } from '../record.js'
 import type { PeerMessage, Sender } from './messages.js'

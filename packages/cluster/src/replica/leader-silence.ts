@@ -7,12 +7,12 @@ import type { Context } from './context.js'
 export class LeaderSilence {
   #leaderHeardMs: number
   #othersHeardMs = -Infinity
-  #patienceMs: number
+  #timeoutMs: number
   #invited = false
 
   constructor(private readonly context: Pick<Context, 'nowMs' | 'options'>) {
     this.#leaderHeardMs = context.nowMs
-    this.#patienceMs = this.#newPatienceMs()
+    this.#timeoutMs = this.#randomTimeoutMs()
   }
 
   /** The leader sent something, or there is a new leader. */
@@ -24,7 +24,7 @@ export class LeaderSilence {
   beginAnew(): void {
     this.#invited = false
     this.#leaderHeardMs = this.context.nowMs
-    this.#patienceMs = this.#newPatienceMs()
+    this.#timeoutMs = this.#randomTimeoutMs()
   }
 
   /**
@@ -52,7 +52,7 @@ export class LeaderSilence {
    * `isLong`.
    */
   isLongAfterLead(reluctant: boolean): boolean {
-    return this.#invited || this.#silentMs >= this.#patienceMs / 2 + this.#extraMs(reluctant)
+    return this.#invited || this.#silentMs >= this.#timeoutMs / 2 + this.#extraMs(reluctant)
   }
 
   /**
@@ -63,7 +63,7 @@ export class LeaderSilence {
   isLong(reluctant: boolean): boolean {
     const { nowMs, options } = this.context
     const othersHear = nowMs - this.#othersHeardMs < options.times.electionTimeoutMs
-    return this.#silentMs >= this.#patienceMs + this.#extraMs(reluctant) && !othersHear
+    return this.#silentMs >= this.#timeoutMs + this.#extraMs(reluctant) && !othersHear
   }
 
   get #silentMs(): number {
@@ -79,7 +79,7 @@ export class LeaderSilence {
     return reluctant ? this.context.options.times.electionTimeoutMs * 1.5 : 0
   }
 
-  #newPatienceMs(): number {
+  #randomTimeoutMs(): number {
     const { times, random } = this.context.options
     return times.electionTimeoutMs * (1 + random() / 2)
   }

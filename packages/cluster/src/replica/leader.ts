@@ -1,9 +1,10 @@
 /**
- * A member that leads, for one epoch.
+ * A member that leads, for one *epoch*, which is a numbered term of leadership.
  *
- * It appends the entry that marks its epoch (rule 8), sends entries to all followers, commits what
- * the whole in-sync set holds (rule 4), and maintains the set in the coordinator's record (rules 5
- * and 6).
+ * It appends an empty entry, the *mark* of its epoch, to the journal, which is the replicated write-ahead log (rule 8).
+ * It sends entries to all followers, and commits what the whole *in-sync set* holds (rule 4). These are the stores that
+ * have every committed entry. It maintains that set in the *record*, which a coordinator such as etcd keeps (rules 5
+ * and 6). An `lsn` is the number of an entry. The rules are in docs/internals/replication.md.
  */
 import { assert } from '@goethe/core/internal'
 import type { VersionedRecord } from '../coordinator/coordinator.js'
@@ -38,7 +39,7 @@ export class Leader {
    * The in-sync set at the start of this lead, and the last entry known to be committed then: each
    * of these stores must have that entry.
    */
-  readonly #founders: { readonly storeIds: ReadonlySet<string>; readonly lsn: number }
+  readonly #initialSet: { readonly storeIds: ReadonlySet<string>; readonly lsn: number }
   readonly #aged = new AgedEntries()
   #trimLsn = 0
 
@@ -48,7 +49,7 @@ export class Leader {
     { record, token }: VersionedRecord,
   ) {
     this.set = new InSyncSet(record, token, context.options.rules)
-    this.#founders = {
+    this.#initialSet = {
       storeIds: new Set(record.inSync.map(({ storeId }) => storeId)),
       lsn: context.applier.commitLsn,
     }
@@ -68,7 +69,7 @@ export class Leader {
   tick(): void {
     const { nowMs, options } = this.context
     if (nowMs - this.#heartbeatMs >= options.times.heartbeatMs) this.#heartbeats()
-    for (const follower of this.followers.values()) this.#feed(follower)
+    for (const follower of this.followers.values()) this.#sendEntries(follower)
     // A leader without followers gets no acknowledgements.
     this.#trim()
     this.membership.tick()
@@ -92,7 +93,7 @@ export class Leader {
     }
     const lsn = this.#append(payload, bytes)
     this.#proposals.add(proposal, lsn, bytes)
-    for (const follower of this.followers.values()) this.#feed(follower)
+    for (const follower of this.followers.values()) this.#sendEntries(follower)
   }
 
   confirm(confirmation: number): void {
@@ -136,7 +137,7 @@ export class Leader {
     const follower = this.followers.get(input.storeId)
     if (follower === undefined) return
     follower.shipped(input.fromLsn, input.toLsn, input.bytes, this.context.nowMs)
-    this.#feed(follower)
+    this.#sendEntries(follower)
   }
 
   /**
@@ -196,7 +197,7 @@ export class Leader {
   #reconcile(follower: FollowerProgress, { request, lastLsn, lastEpoch }: Reconcile): void {
     const { journal, options } = this.context
     const last = { lsn: lastLsn, epoch: lastEpoch }
-    const { storeIds, lsn } = this.#founders
+    const { storeIds, lsn } = this.#initialSet
     const dueLsn = storeIds.has(follower.sender.storeId) ? lsn : 0
     if (follower.presents(lastLsn, dueLsn, options.rules)) this.membership.coordinate()
     const answer = options.rules.reconcile(journal.history, last)
@@ -208,7 +209,7 @@ export class Leader {
     }
     if (answer.type !== 'settled') return
     follower.settled(lastLsn)
-    this.#feed(follower)
+    this.#sendEntries(follower)
   }
 
   #acknowledged(follower: FollowerProgress, ack: Acknowledge): void {
@@ -219,7 +220,7 @@ export class Leader {
     const { heldLsn } = follower
     if (options.rules.mayJoin(heldLsn, applier.commitLsn, this.markLsn)) follower.lacking = false
     if (follower.nextLsn === undefined) this.send(follower.sender, { type: 'reconcile-again' })
-    this.#feed(follower)
+    this.#sendEntries(follower)
     this.commit()
     this.#trim()
     this.#answerConfirmations()
@@ -227,7 +228,7 @@ export class Leader {
   }
 
   /** Sends a follower the entries that it lacks, within the limit of bytes in flight. */
-  #feed(follower: FollowerProgress): void {
+  #sendEntries(follower: FollowerProgress): void {
     const { journal, applier, options } = this.context
     const { nextLsn, shippingLsn, inFlightBytes, sender } = follower
     const { inFlightBytesMax, messageBytesMax } = options.limits
@@ -301,7 +302,7 @@ export class Leader {
     const { entriesKept, bytesKept } = options.limits
     const { keptMs = keptMsDefault } = options.times
     const agedLsn = this.#aged.lsnAt(this.context.nowMs, journal.last.lsn, keptMs)
-    const spareLsn = Math.max(this.#before(entriesKept, bytesKept), agedLsn)
+    const spareLsn = Math.max(this.#lsnBeforeLast(entriesKept, bytesKept), agedLsn)
     this.#trimLsn = Math.max(this.#trimLsn, Math.min(allowedLsn, spareLsn))
     this.trimOwn(this.#trimLsn)
   }
@@ -313,7 +314,7 @@ export class Leader {
     const wanted = Math.min(...[...this.followers.values()].map((each) => this.#keepAfter(each)))
     const kept = Math.max(
       Math.min(wanted, this.keptAfterLsn ?? Infinity),
-      this.#before(entriesKeptMax, bytesKeptMax),
+      this.#lsnBeforeLast(entriesKeptMax, bytesKeptMax),
     )
     const shipping = [...this.followers.values()].map(({ shippingLsn = Infinity }) => shippingLsn)
     const lsn = Math.min(upToLsn, kept, ...shipping.map((fromLsn) => fromLsn - 1))
@@ -323,7 +324,7 @@ export class Leader {
   }
 
   /** The entry after which the journal has at most so many entries and bytes. */
-  #before(entries: number, bytes: number): number {
+  #lsnBeforeLast(entries: number, bytes: number): number {
     const { journal } = this.context
     return Math.max(journal.last.lsn - entries, journal.sizes.behind(bytes))
   }

@@ -1,6 +1,10 @@
 /**
- * Maintains the in-sync set and the record for the leader: shrinks, grows, renews and releases them
- * (rules 3, 5, 6, 7).
+ * The leader's changes of the *record*, which a coordinator such as etcd keeps. The record names the leader and the
+ * *in-sync set*, the stores (members' disks) that have every committed entry. The leader shrinks and grows that set,
+ * renews the record like a lease, and releases it in a handover.
+ *
+ * After each event, `coordinate` works out the record that is wanted now, and requests it by compare-and-set. An `lsn`
+ * is the number of an entry. See rules 3, 5, 6 and 7 in docs/internals/replication.md.
  */
 import type { ChangeOutcome, VersionedRecord } from '../coordinator/coordinator.js'
 import type { ClusterRecord, MemberStore } from '../record.js'
@@ -121,10 +125,10 @@ export class Membership {
   /** Sends the next request to the coordinator, if one is needed. */
   coordinate(): void {
     const { coordinator, nowMs } = this.context
-    this.#letGo()
-    this.#giveWay()
-    this.#makeRoom()
-    this.#leadOn()
+    this.#answerLeavers()
+    this.#handOverIfRemoved()
+    this.#handOverIfFull()
+    this.#cancelLateHandover()
     if (coordinator.busy || nowMs < this.#pauseUntilMs) return
     if (this.#mustRead) return coordinator.read(this.#asker)
     const { set } = this.leader
@@ -202,16 +206,16 @@ export class Membership {
   successor(): FollowerProgress | undefined {
     const { options, shortOfRoom } = this.context
     if (options.namedLeader !== undefined) return undefined
-    const able = this.#able
-    const roomy = able.filter(({ sender: { storeId } }) => !shortOfRoom.has(storeId))
-    const chosen = roomy.find(({ sender: { member } }) => member === this.#chosen)
+    const candidates = this.#candidates
+    const withRoom = candidates.filter(({ sender: { storeId } }) => !shortOfRoom.has(storeId))
+    const chosen = withRoom.find(({ sender: { member } }) => member === this.#chosen)
     if (chosen !== undefined) return chosen
-    if (this.#stopping) return roomy[0] ?? able[0]
-    return this.#chosen === undefined ? roomy[0] : undefined
+    if (this.#stopping) return withRoom[0] ?? candidates[0]
+    return this.#chosen === undefined ? withRoom[0] : undefined
   }
 
   /** The followers that could lead at once, the most advanced first. */
-  get #able(): readonly FollowerProgress[] {
+  get #candidates(): readonly FollowerProgress[] {
     const { journal, options, nowMs } = this.context
     return [...this.leader.followers.values()]
       .filter(({ sender: { storeId } }) => this.leader.set.has(storeId))
@@ -230,7 +234,7 @@ export class Membership {
     if (this.handingOver) return `the leader of epoch ${leader.epoch} hands over`
     const { set } = leader
     const fewest = this.context.options.rules.fewest(set.record)
-    const missing = this.#members(set.needed).filter(
+    const missing = this.#othersIn(set.needed).filter(
       (store) => this.#lags(store) || this.#cannotRead(store),
     )
     const present = set.record.inSync.filter((store) => !missing.includes(store)).length
@@ -270,7 +274,7 @@ export class Membership {
   }
 
   #released(record: ClusterRecord): ClusterRecord {
-    const others = this.#members(record.inSync)
+    const others = this.#othersIn(record.inSync)
     const enough = others.length >= this.context.options.rules.fewest(record)
     // Without a successor this member stays in the set, so that it can lead again when it is back.
     const leaves = this.#stopping && enough && this.successor() !== undefined
@@ -282,14 +286,17 @@ export class Membership {
       .filter((follower) => this.#mayJoin(follower))
       .map(({ sender: { member, storeId } }) => ({ member, storeId }))
     const wanted = [...record.inSync, ...joining]
-    const going = this.#members(record.inSync)
+    const going = this.#othersIn(record.inSync)
       .filter(
         (store) =>
-          this.#lacks(store) || this.#lags(store) || this.#goes(store) || this.#cannotRead(store),
+          this.#lacksEntries(store) ||
+          this.#lags(store) ||
+          this.#isLeaving(store) ||
+          this.#cannotRead(store),
       )
       .sort(
         (first, second) =>
-          Number(this.#lacks(second)) - Number(this.#lacks(first)) ||
+          Number(this.#lacksEntries(second)) - Number(this.#lacksEntries(first)) ||
           this.#silentMs(second) - this.#silentMs(first),
       )
     const fewest = this.context.options.rules.fewest(record)
@@ -332,7 +339,7 @@ export class Membership {
    * room. Otherwise nothing changes, so that the lead does not circulate among members without
    * room.
    */
-  #makeRoom(): void {
+  #handOverIfFull(): void {
     const { nowMs, self, shortOfRoom } = this.context
     if (!shortOfRoom.has(self.storeId) || !this.leader.leading || this.handingOver) return
     if (this.#canHandOver) this.#handingOverSinceMs = nowMs
@@ -346,7 +353,7 @@ export class Membership {
   /**
    * Ends the handover if no member was able to take over in time, unless this member is stopping.
    */
-  #leadOn(): void {
+  #cancelLateHandover(): void {
     const { nowMs, options } = this.context
     if (this.#handingOverSinceMs === undefined || this.#stopping) return
     const isLate = nowMs - this.#handingOverSinceMs >= options.times.replicaTimeoutMs
@@ -358,10 +365,10 @@ export class Membership {
   }
 
   /** A leader that an operator removed hands over as soon as there is a successor. */
-  #giveWay(): void {
+  #handOverIfRemoved(): void {
     const { record } = this.leader.set
     if (!this.#removals.has(this.context.self.storeId) || this.#stopping) return
-    const others = this.#members(record.inSync)
+    const others = this.#othersIn(record.inSync)
     if (others.length < this.context.options.rules.fewest(record)) return
     if (this.successor() === undefined) return
     this.#stopping = true
@@ -371,7 +378,7 @@ export class Membership {
   /**
    * Tells followers that want to stop that they may: they are out of the set, or it cannot shrink.
    */
-  #letGo(): void {
+  #answerLeavers(): void {
     const { set } = this.leader
     for (const { sender, leaving } of this.leader.followers.values()) {
       if (!leaving) continue
@@ -381,14 +388,14 @@ export class Membership {
     }
   }
 
-  #goes({ storeId }: MemberStore): boolean {
+  #isLeaving({ storeId }: MemberStore): boolean {
     return this.#removals.has(storeId) || (this.leader.followers.get(storeId)?.leaving ?? false)
   }
 
   /**
    * Whether a store lost entries that a member of the in-sync set must have, and still lacks them.
    */
-  #lacks({ storeId }: MemberStore): boolean {
+  #lacksEntries({ storeId }: MemberStore): boolean {
     return this.leader.followers.get(storeId)?.lacking ?? false
   }
 
@@ -411,7 +418,7 @@ export class Membership {
   }
 
   /** These stores without the leader's own. */
-  #members(stores: readonly MemberStore[]): MemberStore[] {
+  #othersIn(stores: readonly MemberStore[]): MemberStore[] {
     return stores.filter(({ storeId }) => storeId !== this.context.self.storeId)
   }
 

@@ -1,4 +1,7 @@
-/** The messages between members, as plain data. */
+/**
+ * The messages between members, as plain data. They replicate the journal, a write-ahead log whose entries have a
+ * number (`lsn`) and the *epoch* (term) of their leader. The rules are in docs/internals/replication.md.
+ */
 import type { MemberStore } from '../record.js'
 
 /** The sender of a message: a process, which `incarnation` identifies, and its store. */

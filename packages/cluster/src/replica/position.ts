@@ -1,4 +1,4 @@
-/** A place in the journal: an entry's number and the epoch whose leader made it. */
+/** A position in the journal: an entry's log sequence number, and the epoch (term) of the leader that made it. */
 export interface JournalPosition {
   readonly lsn: number
   readonly epoch: number

@@ -1,4 +1,7 @@
-/** The leader's proposals that are not acknowledged yet, in the order of the journal. */
+/**
+ * The writes that were proposed to the leader and are not acknowledged yet, in the order of the journal. It signals
+ * backpressure while they have too many bytes.
+ */
 import type { Context } from './context.js'
 
 export class Proposals {
@@ -11,7 +14,7 @@ export class Proposals {
   add(proposal: number, lsn: number, bytes: number): void {
     this.#waiting.push({ proposal, lsn, bytes })
     this.#bytes += bytes
-    this.#press()
+    this.#updatePressure()
   }
 
   /** Everything up to `lsn` is committed and applied. */
@@ -22,7 +25,7 @@ export class Proposals {
       this.#bytes -= bytes
       this.context.emit({ type: 'accept', proposal, lsn })
     }
-    this.#press()
+    this.#updatePressure()
   }
 
   /** Rejects all proposals, because this member will not learn their outcome (rule 11). */
@@ -33,10 +36,10 @@ export class Proposals {
     }
     this.#waiting = []
     this.#bytes = 0
-    this.#press()
+    this.#updatePressure()
   }
 
-  #press(): void {
+  #updatePressure(): void {
     const { proposedBytesMax } = this.context.options.limits
     // Stays high until half of the limit is free again, so that it does not flicker.
     const high = this.#bytes >= (this.#high ? proposedBytesMax / 2 : proposedBytesMax)

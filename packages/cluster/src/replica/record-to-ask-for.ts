@@ -1,3 +1,7 @@
+/**
+ * Builds the record that a member writes to the coordinator to become the leader. The record names the leader, its
+ * epoch (term), and the in-sync stores, which have every committed entry.
+ */
 import type { ClusterRecord, Leader } from '../record.js'
 import type { Context } from './context.js'
 
@@ -22,19 +26,19 @@ export function recordToAskFor(
   found: ClusterRecord | undefined,
   { unclean, complete, lost }: Succession,
 ): ClusterRecord {
-  if (found === undefined || unclean) return anew(context, found, { unclean, complete, lost })
+  if (found === undefined || unclean) return soleRecord(context, found, { unclean, complete, lost })
   const { options, self } = context
   const others = found.inSync.filter(({ storeId }) => storeId !== found.leader?.storeId)
-  const lessOld =
+  const dropsOldLeader =
     found.leader?.storeId !== self.storeId && others.length >= options.rules.fewest(found)
-  const inSync = lessOld ? others : found.inSync
+  const inSync = dropsOldLeader ? others : found.inSync
   const leader = leaderOf(context)
   const { leaseMs: leaseDurationMs } = options.times
   return { ...found, epoch: found.epoch + 1, leader, inSync, leaseDurationMs }
 }
 
 /** Returns a record whose in-sync set is this member alone. */
-function anew(
+function soleRecord(
   context: Context,
   found: ClusterRecord | undefined,
   { unclean, complete, lost }: Succession,

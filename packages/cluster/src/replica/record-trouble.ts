@@ -1,4 +1,7 @@
-/** Describes what may be wrong with a record, as sentences for people. */
+/**
+ * Describes what may be wrong with the cluster's record, as sentences for people. The record, which a coordinator such
+ * as etcd keeps, names the leader, its epoch (term) and the in-sync members.
+ */
 import type { VersionedRecord } from '../coordinator/coordinator.js'
 import type { ClusterRecord } from '../record.js'
 

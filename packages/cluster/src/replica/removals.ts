@@ -1,6 +1,6 @@
 /**
- * Stores that an operator removes from the cluster or admits again. This class keeps the requests
- * until the record has them. From then on the record decides, whoever leads.
+ * Stores (members' disks) that an operator removes from the cluster or admits again. This class keeps the requests
+ * until the cluster's record in the coordinator has them. From then on the record decides, whoever leads.
  */
 import { removedMax } from '../coordinator/record-bounds.js'
 import type { ClusterRecord, MemberStore } from '../record.js'

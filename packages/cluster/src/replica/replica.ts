@@ -1,9 +1,12 @@
 /**
  * One member's part in replication, as a state machine: it takes inputs and returns effects.
  *
- * It does no I/O and uses neither a clock nor promises; a driver does. This class holds what is the
- * same in every role, and passes inputs on to the current role, leader or follower. `Roles`
- * switches between the roles.
+ * It does no I/O and uses neither a clock nor promises; a driver does. This class holds what is the same in every role,
+ * and passes inputs on to the current role, leader or follower. `Roles` switches between the roles.
+ *
+ * Members replicate a *journal*, a write-ahead log whose entries have a number (`lsn`) and the *epoch* (term) of their
+ * leader. A coordinator such as etcd keeps the *record*, which names the leader and the in-sync members. The *facts*
+ * are what a member stores about epochs. Their `fence` is the lowest epoch whose messages it accepts.
  */
 import { unreachable } from '@goethe/core/internal'
 import { CaughtUp } from './caught-up.js'
@@ -284,8 +287,8 @@ export class Replica {
         leader.membership.recordIsUnfit(trouble!, isForeign(found?.record, clusterId))
       } else if (leader.stillLeads(found.record)) leader.membership.read(found)
       else {
-        const rival = rivalTrouble(found.record, leader.epoch)
-        if (rival !== undefined) return this.#roles.halt(rival, false)
+        const conflict = rivalTrouble(found.record, leader.epoch)
+        if (conflict !== undefined) return this.#roles.halt(conflict, false)
         this.#roles.see(found.record.epoch, found.record.clusterId)
         if (this.#roles.leader !== undefined) this.#roles.release()
         return
@@ -303,8 +306,8 @@ export class Replica {
   #confirm(confirmation: number): void {
     if (this.#roles.leader !== undefined) return this.#roles.leader.confirm(confirmation)
     const follower = this.#roles.follower
-    const isFar = this.#install.active || follower?.wantsSnapshot === true
-    if (follower !== undefined && this.#roles.takeover.hearsLeader && !isFar) {
+    const isFarBehind = this.#install.active || follower?.wantsSnapshot === true
+    if (follower !== undefined && this.#roles.takeover.hearsLeader && !isFarBehind) {
       return this.#confirmations.ask(confirmation, follower)
     }
     this.#context.emit({ type: 'unconfirmed', confirmation, refusal: this.#roles.notLeader() })

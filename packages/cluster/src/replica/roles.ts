@@ -1,6 +1,7 @@
 /**
- * The member's role: leader, follower, or neither. The role changes when the member wins an epoch,
- * hears of a higher one, or gives up.
+ * The member's role: leader, follower, or neither. The role changes when the member wins an epoch (a numbered term of
+ * leadership), hears of a higher one, or gives up. The *record*, which a coordinator such as etcd keeps, names the
+ * current epoch and its leader.
  */
 import type { VersionedRecord } from '../coordinator/coordinator.js'
 import type { Context } from './context.js'

@@ -1,7 +1,11 @@
 /**
- * The decisions on which safety depends, each as a small function. The numbers of rules, here and
- * in other comments, are those of docs/internals/replication.md. A simulation breaks the decisions one by
- * one, to check that it notices.
+ * The decisions on which safety depends, each as a small function. The numbers of rules, here and in other comments,
+ * are those of docs/internals/replication.md. A simulation breaks the decisions one by one, to check that it notices.
+ *
+ * - The *record*, which a coordinator such as etcd keeps, names the leader, its *epoch* (term) and the in-sync set.
+ * - A *store* is one member's copy of the data. The *in-sync set* has the stores that hold every committed entry.
+ * - An `lsn` is the number of an entry in the journal. `markLsn` is that of the first entry of the leader's epoch.
+ * - `peersVirgin` says that no other member has ever belonged to a cluster.
  */
 import type { ChangeOutcome } from '../coordinator/coordinator.js'
 import type { ClusterRecord, Leader, MemberStore } from '../record.js'
@@ -37,7 +41,7 @@ export interface Rules {
   /** The last entry that a member may acknowledge (rule 4). */
   acknowledgedLsn(journal: JournalIndex): number
   /**
-   * The last entry that every needed store holds: `held` has one lsn for each follower (rule 4).
+   * The last entry that every needed store holds: `followerLsns` has one lsn for each follower (rule 4).
    */
   committedLsn(ownLsn: number, followerLsns: readonly number[]): number
   /**

@@ -1,9 +1,10 @@
 /**
- * How a member that does not lead becomes the leader (rules 1, 2, 3 and 12).
+ * How a member that does not lead becomes the leader (rules 1, 2, 3 and 12 in docs/internals/replication.md).
  *
- * Time only decides when the member tries. It reads the record, stores the promise for the next
- * epoch on disk, and then asks for that epoch by compare-and-set. If no answer comes, the attempt
- * stays open until a read shows that the record has changed.
+ * A coordinator such as etcd keeps the *record*, which names the leader, its *epoch* (term) and the in-sync stores. Its
+ * `token` changes with each write. Time only decides when the member tries. It reads the record, stores in its `facts`
+ * on disk the promise to refuse epochs below the next one, and then asks for that epoch by compare-and-set. If no
+ * response comes, the attempt stays open until a read shows that the record has changed.
  */
 import type { ChangeOutcome, VersionedRecord } from '../coordinator/coordinator.js'
 import type { ClusterRecord } from '../record.js'
@@ -28,11 +29,11 @@ type Attempt = { readonly token: string | undefined; readonly record: ClusterRec
 export class Takeover {
   /** What keeps this member from taking part, as a sentence for people. */
   get problem(): string | undefined {
-    return this.#recordProblem ?? holderTrouble(this.#known) ?? this.#turnedAway
+    return this.#recordProblem ?? holderTrouble(this.#known) ?? this.#rejection
   }
   #recordProblem: string | undefined
   /** Why the last attempt to lead was rejected. */
-  #turnedAway: string | undefined
+  #rejection: string | undefined
   #known: VersionedRecord | undefined
   #read = false
   #mustRead = true
@@ -88,7 +89,7 @@ export class Takeover {
   }
 
   leaderHeard(): void {
-    this.#turnedAway = undefined
+    this.#rejection = undefined
     // There is a leader, so nobody needs one that may lack entries.
     this.#recovery.end()
     this.#silence.end()
@@ -151,7 +152,7 @@ export class Takeover {
       } else return
     }
     if (nowMs < this.#pauseUntilMs) return
-    const due = nowMs - this.#readMs >= options.times.renewMs || this.#tries(this.#known)
+    const due = nowMs - this.#readMs >= options.times.renewMs || this.#shouldTry(this.#known)
     if (this.#mustRead || due) coordinator.read(this.#asker)
   }
 
@@ -168,7 +169,7 @@ export class Takeover {
     this.#mustRead = false
     this.#readMs = nowMs
     const { clusterId } = this.context.facts
-    this.#recordProblem = recordTrouble(found?.record, clusterId, this.#knownThen(seenEpochThen))
+    this.#recordProblem = recordTrouble(found?.record, clusterId, this.#lowestEpoch(seenEpochThen))
     if (found === undefined || this.#recordProblem !== undefined) this.#pause()
     if (isForeign(found?.record, clusterId)) this.#recovery.end()
     if (found === undefined) this.#foundNone()
@@ -181,7 +182,7 @@ export class Takeover {
     this.#attempt = undefined
     const outcome = this.context.options.rules.outcome(answer)
     this.#mustRead = true
-    this.#turnedAway = outcome.outcome === 'failed' ? reasonOf(outcome.cause) : undefined
+    this.#rejection = outcome.outcome === 'failed' ? reasonOf(outcome.cause) : undefined
     // A rejected request would be rejected again: a missing permission, for example, needs a
     // person.
     if (outcome.outcome === 'unknown' || outcome.outcome === 'failed') this.#pause()
@@ -204,7 +205,7 @@ export class Takeover {
     }
     this.#recovery.seen(record.epoch)
     this.events.seen(record)
-    if (this.#tries(found)) this.#try(found)
+    if (this.#shouldTry(found)) this.#try(found)
   }
 
   #foundNone(): void {
@@ -216,15 +217,15 @@ export class Takeover {
   }
 
   /** Whether it is time to try (rule 3). */
-  #tries(found: VersionedRecord | undefined): boolean {
+  #shouldTry(found: VersionedRecord | undefined): boolean {
     const { facts, nowMs, options, self } = this.context
     if (!this.mayBeChosen) return false
     if (found === undefined) return this.#mayCreate
     const { record, heldBy } = found
-    const stoodMs = this.#tokenSinceMs === undefined ? 0 : nowMs - this.#tokenSinceMs
+    const unchangedMs = this.#tokenSinceMs === undefined ? 0 : nowMs - this.#tokenSinceMs
     // A holder that is no member sends no heartbeats, so only its lease tells whether it is still
     // there.
-    if (heldBy !== undefined && stoodMs < heldBy.leaseMs) return false
+    if (heldBy !== undefined && unchangedMs < heldBy.leaseMs) return false
     if (this.#recovery.wanted) return true
     if (!options.rules.mayLead(record, self.storeId)) return false
     // This member follows nobody as long as its own attempt may still succeed.
@@ -238,7 +239,7 @@ export class Takeover {
     if (leader === undefined) return this.#silence.isLongAfterLead(reluctant)
     // An earlier process of this very store no longer leads (rule 12).
     if (leader.storeId === self.storeId) return true
-    return this.#silence.isLong(reluctant) || stoodMs >= options.times.leaseMs
+    return this.#silence.isLong(reluctant) || unchangedMs >= options.times.leaseMs
   }
 
   /** Whether another store of the in-sync set has room for writes while this one has none. */
@@ -265,13 +266,13 @@ export class Takeover {
    * The lowest epoch that a record may have. For a member that may lead, this includes an epoch
    * that it granted to another store before the configuration named it as the leader.
    */
-  #knownThen(seenEpochThen: number): number {
+  #lowestEpoch(seenEpochThen: number): number {
     const { granted } = this.context.facts
     return this.mayBeChosen ? Math.max(seenEpochThen, granted?.epoch ?? 0) : seenEpochThen
   }
 
   #win(won: VersionedRecord): void {
-    this.#turnedAway = undefined
+    this.#rejection = undefined
     // The new record replaces the old one, so what was wrong with that no longer matters.
     this.#recordProblem = undefined
     this.#recovery.end()
@@ -284,6 +285,7 @@ export class Takeover {
     this.#pauseUntilMs = nowMs + options.times.retryMs * (0.5 + options.random())
   }
 
+  /** Whether this member may create the first record. `peersVirgin` says that no peer has ever been in a cluster. */
   get #mayCreate(): boolean {
     const { options, facts, peersVirgin } = this.context
     return options.rules.mayCreate(facts.clusterId, peersVirgin)

@@ -1,26 +1,27 @@
 /**
- * Keeps appends in the order of their calls while the lead changes. After a refusal they form a queue, and only the
- * first one tries again. When it has an answer, the others follow without waiting for theirs.
+ * Keeps appends in the order of their calls while the leader changes. Each append gets a numbered ticket, an
+ * `AppendTurn`. After a refusal the appends form a queue, and only the first one tries again. When it has a response,
+ * the others follow without waiting for theirs.
  */
 
-interface Lane {
+interface TopicState {
   readonly topic: string
   /** Number of appends that have not ended. */
   open: number
-  /** The latest turn that the log may have stored. */
+  /** The number of the latest append to the topic that the log may have stored. */
   answered: number
 }
 
 export interface AppendTurn {
   readonly number: number
-  readonly lanes: readonly Lane[]
+  readonly topicStates: readonly TopicState[]
   isQueued: boolean
-  /** Ends its pause. */
+  /** Ends the append's pause before its next attempt. */
   wake: (() => void) | undefined
 }
 
 export class AppendOrder {
-  readonly #lanes = new Map<string, Lane>()
+  readonly #topics = new Map<string, TopicState>()
   /** In the order of their numbers. */
   readonly #queue: AppendTurn[] = []
   readonly #sent = new Set<AppendTurn>()
@@ -28,17 +29,17 @@ export class AppendOrder {
   #last = 0
 
   enter(topics: readonly string[]): AppendTurn {
-    const lanes = topics.map((topic) => {
-      const lane = this.#lanes.get(topic) ?? { topic, open: 0, answered: 0 }
-      if (lane.open++ === 0) this.#lanes.set(topic, lane)
-      return lane
+    const topicStates = topics.map((topic) => {
+      const state = this.#topics.get(topic) ?? { topic, open: 0, answered: 0 }
+      if (state.open++ === 0) this.#topics.set(topic, state)
+      return state
     })
-    return { number: ++this.#last, lanes, isQueued: false, wake: undefined }
+    return { number: ++this.#last, topicStates, isQueued: false, wake: undefined }
   }
 
   /** True if the leader has refused this append, and then taken a later one that was already on its way. */
-  isOvertaken({ number, lanes }: AppendTurn): boolean {
-    return lanes.some(({ answered }) => answered > number)
+  isOvertaken({ number, topicStates }: AppendTurn): boolean {
+    return topicStates.some(({ answered }) => answered > number)
   }
 
   /** Returns false if the append has to wait. Otherwise the caller must send it at once. */
@@ -61,9 +62,9 @@ export class AppendOrder {
 
   leave(turn: AppendTurn): void {
     const isAnswered = this.#sent.delete(turn)
-    for (const lane of turn.lanes) {
-      if (isAnswered) lane.answered = Math.max(lane.answered, turn.number)
-      if (--lane.open === 0) this.#lanes.delete(lane.topic)
+    for (const state of turn.topicStates) {
+      if (isAnswered) state.answered = Math.max(state.answered, turn.number)
+      if (--state.open === 0) this.#topics.delete(state.topic)
     }
     if (isAnswered && this.#queue[0] === turn) this.#isRefused = false
     if (turn.isQueued) this.#dequeue(turn)

@@ -22,8 +22,8 @@ interface HandOverOptions {
 }
 
 /** How long an operation waits for the other members or the coordinator. */
-const patienceMs = 10_000
-const lookMs = 50
+const timeoutMs = 10_000
+const pollMs = 50
 
 export class ClusterOperations {
   readonly #options: ClusterOperationsOptions
@@ -53,7 +53,7 @@ export class ClusterOperations {
     )
   }
 
-  async handOver(epoch: number, { to, waitMs = patienceMs }: HandOverOptions = {}): Promise<void> {
+  async handOver(epoch: number, { to, waitMs = timeoutMs }: HandOverOptions = {}): Promise<void> {
     const member = this.#member()
     const { replica } = member.status
     // The client repeats its request, or another member has taken over already.
@@ -61,20 +61,20 @@ export class ClusterOperations {
     this.#assertLeads(member)
     if (to === replica.member) return
     if (replica.namedLeader !== undefined) {
-      throw wrong(
+      throw invalidArgument(
         `${replica.namedLeader} leads because cluster.leader names it: set cluster.leader to another ` +
           'member on all members, then run goethe cluster recover at that one',
       )
     }
     const problem = successionProblem(member.status, to)
-    if (problem !== undefined) throw wrong(problem)
+    if (problem !== undefined) throw invalidArgument(problem)
     member.handOver(to)
     const after = (): Member['status']['replica'] => this.#member().status.replica
     const isOver = (): boolean => {
       const { epoch: next, leader, handsOver, role } = after()
       return next > epoch ? leader !== undefined : role === 'leader' && !handsOver
     }
-    if (!(await this.#comes(isOver, waitMs))) {
+    if (!(await this.#waitUntil(isOver, waitMs))) {
       throw notYet(
         `${replica.member} has given up the leadership, but no member has taken it over yet: see goethe cluster status`,
       )
@@ -96,11 +96,15 @@ export class ClusterOperations {
     this.#assertLeads(member)
     const { replica, members } = member.status
     if (name === replica.member) {
-      throw wrong(`${name} is the leader: run goethe cluster handover first, then remove it`)
+      throw invalidArgument(
+        `${name} is the leader: run goethe cluster handover first, then remove it`,
+      )
     }
     const known = new Set([...replica.inSync, ...members.members].map((one) => one.member))
     if (!known.has(name)) {
-      throw wrong(`There is no member ${name}; the members are ${[...known].sort().join(', ')}`)
+      throw invalidArgument(
+        `There is no member ${name}; the members are ${[...known].sort().join(', ')}`,
+      )
     }
     member.remove(name)
     const isIn = (stores: readonly { readonly member: string }[] = []): boolean =>
@@ -109,7 +113,7 @@ export class ClusterOperations {
       const { inSync, removed } = this.#member().status.replica
       return isIn(removed) && !isIn(inSync)
     }
-    if (await this.#comes(isOut)) return
+    if (await this.#waitUntil(isOut)) return
     const { inSync, minInSync } = this.#member().status.replica
     if (!isIn(inSync))
       throw notYet(`The cluster record does not show yet that ${name} was removed; retry later`)
@@ -127,7 +131,7 @@ export class ClusterOperations {
       const { removed = [] } = this.#member().status.replica
       return removed.every((store) => store.member !== name)
     }
-    if (await this.#comes(isIn)) return
+    if (await this.#waitUntil(isIn)) return
     throw notYet(`The cluster record still lists ${name} as removed; retry later`)
   }
 
@@ -136,23 +140,23 @@ export class ClusterOperations {
     this.#assertLeads(member)
     const { fewestInSync = 1 } = this.#options
     if (!Number.isInteger(minInSync) || minInSync < 1) {
-      throw wrong(`At least 1 member must be in sync; got ${minInSync}`)
+      throw invalidArgument(`At least 1 member must be in sync; got ${minInSync}`)
     }
     if (minInSync < fewestInSync) {
-      throw wrong(
+      throw invalidArgument(
         `With cluster.mode static, a majority of the members in cluster.peers must store each ` +
           `write: at least ${fewestInSync}; got ${minInSync}`,
       )
     }
     const inSync = (): number => this.#member().status.replica.inSync.length
     const tooFew = (): GoetheError =>
-      wrong(
+      invalidArgument(
         `The cluster could not accept writes: in sync ${inSync()} of ${minInSync} needed. Choose a lower number, or add members first`,
       )
     if (minInSync > inSync()) throw tooFew()
     member.setMinInSync(minInSync)
     const isSet = (): boolean => this.#member().status.replica.minInSync === minInSync
-    if (await this.#comes(isSet)) return
+    if (await this.#waitUntil(isSet)) return
     if (minInSync > inSync()) throw tooFew()
     throw notYet(`The cluster record does not have the new number ${minInSync} yet; retry later`)
   }
@@ -162,7 +166,7 @@ export class ClusterOperations {
     const { role, epoch, leader, hearsLeader, problem, namedLeader, mayRecover } =
       member.status.replica
     if (namedLeader !== undefined && namedLeader !== member.status.replica.member) {
-      throw wrong(
+      throw invalidArgument(
         `cluster.leader is ${namedLeader} here: to make this member the leader, first set cluster.leader ` +
           'to it on all members',
       )
@@ -170,16 +174,17 @@ export class ClusterOperations {
     // A leader whose record was deleted may need this to continue.
     if (role === 'leader' && !mayRecover) {
       const why = problem === undefined ? '' : `. It has another problem: ${problem}`
-      throw wrong(`This member is the leader: there is nothing to recover${why}`)
+      throw invalidArgument(`This member is the leader: there is nothing to recover${why}`)
     }
-    if (role === 'halted') throw wrong(`This member has stopped and cannot lead: ${problem}`)
-    if (hearsLeader) throw wrong(`${leader} is the leader: there is nothing to recover`)
-    member.recover(patienceMs)
+    if (role === 'halted')
+      throw invalidArgument(`This member has stopped and cannot lead: ${problem}`)
+    if (hearsLeader) throw invalidArgument(`${leader} is the leader: there is nothing to recover`)
+    member.recover(timeoutMs)
     const leads = (): boolean => {
       const { replica } = this.#member().status
       return replica.role === 'leader' && replica.epoch > epoch
     }
-    if (await this.#comes(leads)) return
+    if (await this.#waitUntil(leads)) return
     const why = this.#member().status.replica.problem ?? 'the coordinator has not answered'
     throw notYet(`This member is not the leader yet: ${why}`)
   }
@@ -198,10 +203,10 @@ export class ClusterOperations {
    * Checks the condition repeatedly. Resolves with true once it holds, or with false after
    * `waitMs`.
    */
-  async #comes(condition: () => boolean, waitMs = patienceMs): Promise<boolean> {
-    for (let waitedMs = 0; waitedMs < waitMs; waitedMs += lookMs) {
+  async #waitUntil(condition: () => boolean, waitMs = timeoutMs): Promise<boolean> {
+    for (let waitedMs = 0; waitedMs < waitMs; waitedMs += pollMs) {
       if (condition()) return true
-      await pause(this.#options.clock, lookMs)
+      await pause(this.#options.clock, pollMs)
     }
     return condition()
   }
@@ -237,6 +242,6 @@ function notYet(message: string): GoetheError {
   return new GoetheError('GOETHE_DEADLINE', message)
 }
 
-function wrong(message: string): GoetheError {
+function invalidArgument(message: string): GoetheError {
   return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
 }

@@ -53,8 +53,8 @@ const visibleMsMax = 2000
 /** Longer than members need to replace a leader that has failed, even on a busy machine. */
 const leaderWaitMsMax = 10_000
 
-/** A leader that hangs must not hold up for long a call that this member can answer too. */
-const triedMsMax = 2000
+/** The timeout of `tryLeader`. This member can serve such a call too, so a leader that hangs must not delay it long. */
+const tryLeaderMsMax = 2000
 
 export class Forwarder {
   /** How many requests were forwarded, by error code or 'OK'. */
@@ -87,7 +87,7 @@ export class Forwarder {
           try {
             return await attempt(target)
           } catch (error) {
-            if (!this.#passes(error, target)) throw error
+            if (!this.#isTransient(error, target)) throw error
             if (turn) this.#order.refused(turn)
             refusal = error
           }
@@ -139,7 +139,7 @@ export class Forwarder {
     const target = this.#options.target()
     if (target === undefined) return undefined
     const late = new AbortController()
-    const cancel = this.#options.clock.setTimer(() => late.abort(), triedMsMax)
+    const cancel = this.#options.clock.setTimer(() => late.abort(), tryLeaderMsMax)
     try {
       return await ask((method, request) => this.#carry(target, method, request, late.signal))
     } catch (error) {
@@ -151,7 +151,7 @@ export class Forwarder {
   }
 
   /** True if nothing was executed, and there will probably be a leader a moment later. */
-  #passes(error: unknown, target: ForwardTarget | undefined): boolean {
+  #isTransient(error: unknown, target: ForwardTarget | undefined): boolean {
     if (isGoetheError(error, 'GOETHE_NOT_LEADER')) {
       // The other member no longer leads. `refusal` means that the request is too large to forward,
       // which does not change.
@@ -188,7 +188,7 @@ export class Forwarder {
     const bytes = encodeRequest(method, request, this.#options.spanHeaders?.() ?? {})
     if (bytes.length > member.forwardBytesMax) throw refusal
     const { appliedLsn, outcome } = decodeAnswer(await this.#ask(member, leader, bytes, signal))
-    await this.#visible(member, appliedLsn, signal)
+    await this.#waitUntilVisible(member, appliedLsn, signal)
     if (outcome instanceof GoetheError) throw outcome
     return method.response.decode(outcome)
   }
@@ -214,7 +214,7 @@ export class Forwarder {
   }
 
   /** Resolves once readers of this member see the entry, but after `visibleMsMax` at the latest. */
-  async #visible(
+  async #waitUntilVisible(
     member: ForwardingMember,
     lsn: number,
     signal: AbortSignalLike | undefined,

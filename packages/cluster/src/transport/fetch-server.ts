@@ -11,7 +11,7 @@ import { encodeFetchError, fetchAheadBytes } from './fetch-frames.js'
 import type { PeerLimits } from './peer-settings.js'
 import type { FetchHandler } from './peer-transport.js'
 
-const turnBytes = 256 * 1024
+const yieldEveryBytes = 256 * 1024
 
 export class FetchServer {
   readonly #fetchesMax: number
@@ -72,7 +72,7 @@ export class FetchServer {
         connection.send('chunk', [chunk])
         bytes += chunk.length
         // A source that never waits and a fast reader would otherwise block heartbeats.
-        if (bytes >= turnBytes) {
+        if (bytes >= yieldEveryBytes) {
           bytes = 0
           await setImmediate()
         }

@@ -161,7 +161,7 @@ export class FrameReader {
         if (bytes.length - at >= length) {
           this.#headerLength = 0
           copied = false
-          this.#hand(bytes.subarray(at, at + length))
+          this.#deliver(bytes.subarray(at, at + length))
           at += length
           continue
         }
@@ -175,7 +175,7 @@ export class FrameReader {
       if (this.#bodyLength < body.length) return copied
       this.#headerLength = 0
       this.#body = undefined
-      this.#hand(body)
+      this.#deliver(body)
     }
     return copied
   }
@@ -191,7 +191,7 @@ export class FrameReader {
     return length
   }
 
-  #hand(body: Buffer): void {
+  #deliver(body: Buffer): void {
     if (this.#checksum) {
       const crc = crc32(this.#header.subarray(0, checkedBytes))
       const found = body.length === 0 ? crc : crc32(body, crc)

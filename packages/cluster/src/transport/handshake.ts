@@ -50,9 +50,9 @@ export class DialerHandshake {
    */
   onHello(body: Buffer): Buffer {
     const { from, secret } = decodeHello(body)
-    if (this.#transcript !== undefined) throw outOfTurn()
+    if (this.#transcript !== undefined) throw outOfOrder()
     if (from.member !== this.#to) throw wrongMember(this.#to, from.member)
-    checkWays(this.#context, from.member, secret)
+    checkAuthentication(this.#context, from.member, secret)
     this.#peer = from
     const { secrets, binding } = this.#context
     // Copy the body, which is a view of the socket's buffer.
@@ -64,7 +64,7 @@ export class DialerHandshake {
   /** Checks the acceptor's proof, and returns its identity. Throws PeerRefusal or FrameError. */
   onProof(body: Buffer): PeerIdentity {
     const { secrets, self } = this.#context
-    if (this.#transcript === undefined || this.#peer === undefined) throw outOfTurn()
+    if (this.#transcript === undefined || this.#peer === undefined) throw outOfOrder()
     // The acceptor answers with the secret of the dialer's proof. Any of the secrets is accepted.
     if (secrets.length > 0) checkProof(secrets, 'acceptor', this.#transcript, body)
     checkCluster(self.clusterId, this.#peer)
@@ -85,9 +85,9 @@ export class AcceptorHandshake {
   onHello(body: Buffer): Buffer {
     const { self, secrets, nonce, binding } = this.#context
     const dialer = decodeHello(body)
-    if (this.#dialer !== undefined) throw outOfTurn()
+    if (this.#dialer !== undefined) throw outOfOrder()
     if (dialer.to !== self.member) throw wrongMember(dialer.to, self.member)
-    checkWays(this.#context, dialer.from.member, dialer.secret)
+    checkAuthentication(this.#context, dialer.from.member, dialer.secret)
     const acceptorHello = encodeHello({
       purpose: dialer.purpose,
       secret: secrets.length > 0,
@@ -107,7 +107,7 @@ export class AcceptorHandshake {
    */
   onProof(body: Buffer): { proof: Buffer; peer: PeerIdentity; purpose: PeerPurpose } {
     const { secrets } = this.#context
-    if (this.#transcript === undefined || this.#dialer === undefined) throw outOfTurn()
+    if (this.#transcript === undefined || this.#dialer === undefined) throw outOfOrder()
     const { from: peer, purpose } = this.#dialer
     if (secrets.length === 0) return { proof: noProof, peer, purpose }
     const secret = checkProof(secrets, 'dialer', this.#transcript, body)
@@ -140,7 +140,7 @@ const noProof = Buffer.alloc(0)
 /**
  * Throws if only one member uses a shared secret, or if the certificate does not name the member.
  */
-function checkWays(context: HandshakeContext, member: string, secret: boolean): void {
+function checkAuthentication(context: HandshakeContext, member: string, secret: boolean): void {
   if (secret !== context.secrets.length > 0) {
     throw new PeerRefusal(
       'unauthenticated',
@@ -173,6 +173,6 @@ function wrongMember(expected: string, found: string): PeerRefusal {
   )
 }
 
-function outOfTurn(): FrameError {
+function outOfOrder(): FrameError {
   return new FrameError('A handshake message arrived in the wrong order')
 }

@@ -42,7 +42,7 @@ export class PeerListener {
   readonly #sockets = new Set<Socket>()
   readonly #problems: RepeatedProblems
   /** Connections without a finished handshake, the oldest first. */
-  readonly #strangers = new Set<AcceptedConnection>()
+  readonly #handshaking = new Set<AcceptedConnection>()
 
   constructor(settings: PeerSettings, handler: AcceptedHandler) {
     this.#settings = settings
@@ -50,13 +50,13 @@ export class PeerListener {
     this.#handler = {
       refusalOf: handler.refusalOf,
       onPeer: (connection, purpose) => {
-        this.#strangers.delete(connection)
+        this.#handshaking.delete(connection)
         handler.onPeer(connection, purpose)
       },
       onFrame: handler.onFrame,
       onReceiving: handler.onReceiving,
       onEnd: (connection, error) => {
-        this.#strangers.delete(connection)
+        this.#handshaking.delete(connection)
         handler.onEnd(connection, error)
         this.#onEnd(connection, error)
       },
@@ -142,9 +142,9 @@ export class PeerListener {
   #accept(socket: Socket): void {
     // The peer closed the connection before it was accepted.
     if (socket.destroyed) return
-    this.#strangers.add(new AcceptedConnection(this.#settings, socket, this.#handler))
-    if (this.#strangers.size <= this.#settings.limits.strangersMax) return
-    const [oldest] = this.#strangers
+    this.#handshaking.add(new AcceptedConnection(this.#settings, socket, this.#handler))
+    if (this.#handshaking.size <= this.#settings.limits.strangersMax) return
+    const [oldest] = this.#handshaking
     oldest!.end(new PeerRefusal('busy', 'Too many connections have not finished the handshake'))
   }
 

@@ -121,7 +121,7 @@ export function decodePeerMessage(bytes: Uint8Array): PeerMessage {
   const from = { member: reader.text(), storeId: reader.text(), incarnation: reader.text() }
   const clusterId = reader.text()
   const epoch = reader.number()
-  const toStoreId = readTruth(reader) ? reader.text() : undefined
+  const toStoreId = readBoolean(reader) ? reader.text() : undefined
   const body = readBody(reader, type)
   reader.end()
   return { from, clusterId, epoch, ...(toStoreId !== undefined && { toStoreId }), body }
@@ -219,7 +219,7 @@ function readBody(reader: ByteReader, type: Type): PeerMessageBody {
         receivedLsn: reader.number(),
         flushedLsn: reader.number(),
         confirm: reader.number(),
-        gap: readTruth(reader),
+        gap: readBoolean(reader),
       }
     case 'confirm':
       return { type, request: reader.number() }
@@ -270,7 +270,7 @@ function readAnswer(reader: ByteReader): Reconciled['answer'] {
   }
 }
 
-function readTruth(reader: ByteReader): boolean {
+function readBoolean(reader: ByteReader): boolean {
   const value = reader.byte()
   if (value > 1) throw reader.corrupt(`a boolean must be 0 or 1, not ${value}`)
   return value === 1

@@ -16,7 +16,7 @@ interface Target {
   readonly epochs: EpochHistory
   append(entries: readonly StoredEntry[]): Promise<void>
   truncate(lsn: number): Promise<void>
-  reset(place: JournalPosition): Promise<void>
+  reset(position: JournalPosition): Promise<void>
 }
 
 /** Groups whose entries share a write. */

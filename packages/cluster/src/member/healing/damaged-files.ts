@@ -14,12 +14,12 @@ import { ownDirectory } from '../owned-directory.js'
 import { removeFolder } from '../remove-folder.js'
 
 const folderName = 'damaged'
-/** The name of the folder until all parts are in it. */
+/** The name of the folder until everything has been moved into it. */
 const begunName = 'damaged.new'
 const reasonName = '.reason'
-const parts = ['store', 'incoming', 'outgoing', 'journal']
+const movedFolders = ['store', 'incoming', 'outgoing', 'journal']
 
-type Standing = Pick<ReplicaStatus, 'caughtUp' | 'clusterId' | 'recovery'>
+type MemberStatus = Pick<ReplicaStatus, 'caughtUp' | 'clusterId' | 'recovery'>
 
 export class DamagedFiles {
   #isGone = false
@@ -48,22 +48,26 @@ export class DamagedFiles {
   }
 
   /** Says what happens to the files, as a clause; undefined once they are gone. */
-  describe(standing: Standing): string | undefined {
+  describe(status: MemberStatus): string | undefined {
     if (this.#isGone) return undefined
-    const next = this.#mayHaveMore(standing)
+    const next = this.#mayHaveMore(status)
       ? 'they may have events that the cluster has lost since: save these with `goethe repair`, and remove the folder'
       : 'it removes them once it has everything from the leader; if no sound member is left, `goethe repair` saves what is intact'
     return `it has moved its damaged files to ${this.path} (${this.reason}); ${next}`
   }
 
   /** Removes the files once the new store has all that they had, and notices if an operator has done so. */
-  async removeIfReplaced(standing: Standing): Promise<void> {
+  async removeIfReplaced(status: MemberStatus): Promise<void> {
     if (this.#isGone) return
-    if (standing.caughtUp && !this.#mayHaveMore(standing)) await removeFolder(this.path)
+    if (status.caughtUp && !this.#mayHaveMore(status)) await removeFolder(this.path)
     this.#isGone = !existsSync(this.path)
   }
 
-  #mayHaveMore({ clusterId, recovery }: Standing): boolean {
+  /**
+   * True if the files may have events that the cluster lacks: they are of another cluster, or precede a forced
+   * recovery.
+   */
+  #mayHaveMore({ clusterId, recovery }: MemberStatus): boolean {
     const isOther = clusterId !== undefined && clusterId !== (this.facts.clusterId ?? clusterId)
     return isOther || (recovery?.epoch ?? 0) > this.facts.seenEpoch
   }
@@ -86,9 +90,9 @@ async function move(directory: string, reason?: string): Promise<void> {
     await mkdir(begun, { recursive: true, mode: privateDirectoryMode })
     await syncDirectory(directory)
     if (reason !== undefined) await writeFile(join(begun, reasonName), reason)
-    for (const part of parts) {
-      if (existsSync(join(directory, part)))
-        await replaceFile(join(directory, part), join(begun, part))
+    for (const folder of movedFolders) {
+      if (existsSync(join(directory, folder)))
+        await replaceFile(join(directory, folder), join(begun, folder))
     }
     await syncDirectory(begun)
     await syncDirectory(directory)
