@@ -3,7 +3,7 @@
 FROM node:26-bookworm-slim AS build
 WORKDIR /build
 COPY . .
-RUN node scripts/build/bundle.mjs --no-dts \
+RUN node scripts/build/bundle.ts --no-dts \
   && rm -r node_modules \
   && CI=true npx --yes "$(node -p "require('./package.json').packageManager")" \
     install --frozen-lockfile --prod --ignore-scripts --filter goethe --config.node-linker=hoisted \

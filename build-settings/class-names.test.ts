@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withClassNames } from './class-names.mjs'
+import { withClassNames } from './class-names.ts'
 
 const built = `var Counter = class _Counter {
   static #made = 0

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { licenceNotices } from './licence-notices.mjs'
+import { licenceNotices } from './licence-notices.ts'
 
 it('our own files need no notice', () => {
   expect(licenceNotices([import.meta.filename])).toBe('')

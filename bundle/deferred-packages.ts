@@ -14,7 +14,7 @@ import { writeFile } from 'node:fs/promises'
 import { createRequire, isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import { type Plugin, build } from 'esbuild'
-import { noteBundledFiles } from '../build-settings/bundled-files.mjs'
+import { noteBundledFiles } from '../build-settings/bundled-files.ts'
 
 /** The names of their files, by package. */
 const fileNames: Record<string, string> = { '@grpc/grpc-js': 'grpc', yaml: 'yaml', zod: 'zod' }

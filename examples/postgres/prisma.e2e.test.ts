@@ -8,7 +8,7 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
-import { run } from '../../scripts/support/run.mjs'
+import { run } from '../../scripts/support/run.ts'
 import { installExample, installMs } from './tests-support/own-project.js'
 
 const versions = [

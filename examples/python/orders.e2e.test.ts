@@ -6,7 +6,7 @@ import { openLog } from 'goethe'
 import { serve } from 'goethe/server'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../packages/server/tests-support/temp-folder.js'
-import { condaProgram } from '../../scripts/programs/conda-programs.mjs'
+import { condaProgram } from '../../scripts/programs/conda-programs.ts'
 
 const python = condaProgram('python')
 const proto = join(import.meta.dirname, '../../packages/protocol/proto')

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { filesIn } from '../../scripts/support/unless-done.mjs'
+import { filesIn } from '../../scripts/support/unless-done.ts'
 import { blocks, shown } from '../snippets/code-blocks.js'
 
 const page = readFileSync(new URL('../../docs/3-connect/recipes.md', import.meta.url), 'utf8')

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import type { Options } from 'tsup'
-import { packageConfig } from '../../build-settings/package-config.mjs'
+import { packageConfig } from '../../build-settings/package-config.ts'
 
 export default [
   // Both builds run at once, so this one must not remove the files of the other.

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
-import { noteBundledFiles, sourcesOf } from '../../build-settings/bundled-files.mjs'
-import { licenceNotices } from '../../build-settings/licence-notices.mjs'
+import { noteBundledFiles, sourcesOf } from '../../build-settings/bundled-files.ts'
+import { licenceNotices } from '../../build-settings/licence-notices.ts'
 
 /** The module of `@goethe/console` that the build fills with the page. */
 export const pageSource = /[/\\]console[/\\]src[/\\]page-source\.ts$/

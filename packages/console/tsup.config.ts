@@ -1,4 +1,4 @@
 import { consolePage } from './build-page.mjs'
-import { packageConfig } from '../../build-settings/package-config.mjs'
+import { packageConfig } from '../../build-settings/package-config.ts'
 
 export default packageConfig({ index: 'src/index.ts' }, { esbuildPlugins: [consolePage] })

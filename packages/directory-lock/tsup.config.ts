@@ -1,4 +1,4 @@
-import { packageConfig } from '../../build-settings/package-config.mjs'
+import { packageConfig } from '../../build-settings/package-config.ts'
 
 // Both entries have the declarations of index.d.ts. Node.js uses the first one. Bundlers for
 // browsers use the second one, which imports nothing.

@@ -1,4 +1,4 @@
-import { packageConfig } from '../../build-settings/package-config.mjs'
+import { packageConfig } from '../../build-settings/package-config.ts'
 
 const entry = {
   cloudevents: 'src/cloudevents/index.ts',

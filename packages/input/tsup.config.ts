@@ -1,3 +1,3 @@
-import { packageConfig } from '../../build-settings/package-config.mjs'
+import { packageConfig } from '../../build-settings/package-config.ts'
 
 export default packageConfig({ index: 'src/index.ts' })

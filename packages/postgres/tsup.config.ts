@@ -1,4 +1,4 @@
-import { packageConfig } from '../../build-settings/package-config.mjs'
+import { packageConfig } from '../../build-settings/package-config.ts'
 
 export default packageConfig(
   { index: 'src/index.ts', served: 'src/served.ts', connections: 'src/connections.ts' },

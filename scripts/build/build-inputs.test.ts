@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { packageInputs } from './build-inputs.mjs'
-import { root } from '../support/run.mjs'
+import { packageInputs } from './build-inputs.ts'
+import { root } from '../support/run.ts'
 
 it('a change to any source of the web client builds it again', () => {
   const folder = join(root, 'packages/client')

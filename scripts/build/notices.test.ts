@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { pageModule } from '../../packages/console/build-page.mjs'
-import { root } from '../support/run.mjs'
-import { filesIn } from '../support/unless-done.mjs'
+import { root } from '../support/run.ts'
+import { filesIn } from '../support/unless-done.ts'
 
 const dist = join(root, 'bundle/dist')
 

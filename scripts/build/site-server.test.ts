@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { serveFolder } from './site-server.mjs'
+import { serveFolder } from './site-server.ts'
 
 it.each(['/', '/goethe/'])('the site at %s serves only its files, on loopback', async (base) => {
   const folder = mkdtempSync(join(tmpdir(), 'goethe-site-'))

@@ -1,9 +1,9 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { packages } from '../build/set-up.mjs'
-import { root } from '../support/run.mjs'
-import { filesIn } from '../support/unless-done.mjs'
-import { type Import, circlesOf, sourceImports } from './import-order.mjs'
+import { packages } from '../build/set-up.ts'
+import { root } from '../support/run.ts'
+import { filesIn } from '../support/unless-done.ts'
+import { type Import, circlesOf, sourceImports } from './import-order.ts'
 
 const imports = sourceImports()
 

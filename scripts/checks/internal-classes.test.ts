@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
-import { internalClasses } from './internal-classes.mjs'
+import { internalClasses } from './internal-classes.ts'
 
 const shared = "import { A } from './shared.js'"
 

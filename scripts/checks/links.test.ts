@@ -2,7 +2,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { filesIn } from '../support/unless-done.mjs'
+import { filesIn } from '../support/unless-done.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const skipped = new Set(['node_modules', 'dist', '.git'])

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
-import { namelessTypes } from './nameless-types.mjs'
+import { namelessTypes } from './nameless-types.ts'
 
 const shared = "import { A } from './shared.js'; export declare function f(): A"
 

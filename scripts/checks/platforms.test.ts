@@ -1,8 +1,8 @@
 import { relative } from 'node:path'
 import { expect, test } from 'vitest'
-import { isPackage } from '../../build-settings/declarations.mjs'
-import { root, spawnable } from '../support/run.mjs'
-import { filesIn } from '../support/unless-done.mjs'
+import { isPackage } from '../../build-settings/declarations.ts'
+import { root, spawnable } from '../support/run.ts'
+import { filesIn } from '../support/unless-done.ts'
 
 test('only npm and npx on Windows get a shell, with quoted arguments', () => {
   const words = ['pack', 'C:\\Faust & Co\\']

@@ -7,7 +7,7 @@ const execute = promisify(execFile)
 const pathTo = (name: string): string => fileURLToPath(new URL(name, import.meta.url))
 
 test('arguments after `npm start --` go to `goethe serve`', async () => {
-  const args = [pathTo('start.mjs'), '--grpc-port', '4711', '--print-config']
+  const args = [pathTo('start.ts'), '--grpc-port', '4711', '--print-config']
   const { stdout } = await execute(process.execPath, args)
   expect(stdout).toMatch(/^ {2}port: 4711$/m)
 }, 120_000)

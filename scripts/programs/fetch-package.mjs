@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { npmPack } from '../support/npm-pack.mjs'
-import { Skip, run } from '../support/run.mjs'
+import { npmPack } from '../support/npm-pack.ts'
+import { Skip, run } from '../support/run.ts'
 
 /**
  * Fetches an npm package and unpacks it into a folder, unless the folder exists. For packages that

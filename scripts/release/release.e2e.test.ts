@@ -6,13 +6,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { deadLinks } from '../checks/dead-links.mjs'
-import { obstacles } from './obstacles.mjs'
-import { publish } from './publish.mjs'
-import { repack } from './repack.mjs'
-import { releaseSettings } from './settings.mjs'
-import { npmPack } from '../support/npm-pack.mjs'
-import { run } from '../support/run.mjs'
+import { deadLinks } from '../checks/dead-links.ts'
+import { obstacles } from './obstacles.ts'
+import { publish } from './publish.ts'
+import { repack } from './repack.ts'
+import { releaseSettings } from './settings.ts'
+import { npmPack } from '../support/npm-pack.ts'
+import { run } from '../support/run.ts'
 
 // It builds and packs the package, and only a hang should meet the timeout.
 test('a dry run packs one package, and does not publish it', { timeout: 900_000 }, async () => {
@@ -30,7 +30,7 @@ test('a dry run packs one package, and does not publish it', { timeout: 900_000 
 
 test('a release that lacks a right stops before it builds', async () => {
   const registry = await startRegistry()
-  const released = run(process.execPath, ['scripts/release/main.mjs', `--registry=${registry.url}`])
+  const released = run(process.execPath, ['scripts/release/main.ts', `--registry=${registry.url}`])
   await expect(released).rejects.toThrow(/exit code 1\nNot released: .*npm login/s)
   expect(registry.uploads).toEqual([])
 })

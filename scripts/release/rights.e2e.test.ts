@@ -11,7 +11,7 @@ import {
   test,
   vi,
 } from 'vitest'
-import { missingRights } from './rights.mjs'
+import { missingRights } from './rights.ts'
 
 const packageOf = (name: string, ...owners: string[]) => ({
   name,

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
-import { inParallel } from './in-parallel.mjs'
+import { inParallel } from './in-parallel.ts'
 
 describe('inParallel', () => {
   test('resolves with the results in the order of the items, whichever ends first', async () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { unchanged, unlessDone } from './unless-done.mjs'
+import { unchanged, unlessDone } from './unless-done.ts'
 
 describe('unlessDone', () => {
   let folder: string

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
-import { root, run } from '../support/run.mjs'
+import { root, run } from '../support/run.ts'
 
 test('npm run coverage tells the code that a test has run from the code that it has only loaded', async () => {
   await using folder = await tempFolder()
@@ -15,7 +15,7 @@ test('npm run coverage tells the code that a test has run from the code that it 
     GOETHE_TEST_QUICK: undefined,
     GOETHE_TEST_CI: undefined,
   }
-  await run(process.execPath, ['scripts/test/coverage.mjs', ...args], { env })
+  await run(process.execPath, ['scripts/test/coverage.ts', ...args], { env })
 
   const report = JSON.parse(readFileSync(join(folder.path, 'coverage-summary.json'), 'utf8'))
   const percentOf = (path: string) => report[join(root, path)].functions.pct

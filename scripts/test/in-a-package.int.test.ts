@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { expect, test } from 'vitest'
-import { members } from '../build/set-up.mjs'
-import { root, run, runTool } from '../support/run.mjs'
-import { vitestConfig } from './chosen-folder.mjs'
-import { testFilesIn } from './test-files.mjs'
+import { members } from '../build/set-up.ts'
+import { root, run, runTool } from '../support/run.ts'
+import { vitestConfig } from './chosen-folder.ts'
+import { testFilesIn } from './test-files.ts'
 
 // The inner runs must not inherit which files this run has selected.
 const env = {
@@ -24,8 +24,11 @@ test('each package with tests has the script `test`, without which pnpm would re
   )
   expect(tested).toContain(join(root, 'examples/shop'))
   for (const folder of tested) {
-    const main = relative(folder, join(root, 'scripts/test/main.mjs')).replaceAll('\\', '/')
-    expect([folder, manifestOf(folder).scripts?.test]).toEqual([folder, `node ${main}`])
+    const launcher = relative(folder, join(root, 'scripts/launch.mjs')).replaceAll('\\', '/')
+    expect([folder, manifestOf(folder).scripts?.test]).toEqual([
+      folder,
+      `node ${launcher} test/main.ts`,
+    ])
   }
 })
 
@@ -54,7 +57,10 @@ test('vitest in a package finds all tests of that package, and no others', async
 test('the script `test` runs the tests of its folder, and no other check', async () => {
   // This folder has the shortest tests.
   const cwd = join(root, 'build-settings')
-  const output = await run(process.execPath, ['../scripts/test/main.mjs'], { cwd, env })
+  const output = await run(process.execPath, ['../scripts/launch.mjs', 'test/main.ts'], {
+    cwd,
+    env,
+  })
   expect(output).toMatch(/^[1-9]\d? passed, 0 failed$/m)
   expect(output).not.toContain('Linting')
 })

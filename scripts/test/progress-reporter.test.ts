@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import type { TestCase } from 'vitest/node'
-import ProgressReporter from './progress-reporter.mjs'
+import ProgressReporter from './progress-reporter.ts'
 
 function testWith(state: string, errors?: Error[]): TestCase {
   const module = { relativeModuleId: 'trim.test.ts' }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ciPassages, isInCi, isQuick, quickPassages } from './selection.mjs'
-import { allTestFiles } from './test-files.mjs'
+import { ciPassages, isInCi, isQuick, quickPassages } from './selection.ts'
+import { allTestFiles } from './test-files.ts'
 
 test.each([
   { name: 'new.test.ts', quick: true, ci: true },

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { withTestFolder } from './test-folder.mjs'
+import { withTestFolder } from './test-folder.ts'
 
 it('removes what the tests have left, also if their run fails', async () => {
   let path = ''
@@ -18,7 +18,7 @@ it('removes what the tests have left, also if their run fails', async () => {
 
 it.skipIf(process.platform === 'win32')('removes the folder of an interrupted run', async () => {
   const program = `
-    import { withTestFolder } from ${JSON.stringify(new URL('test-folder.mjs', import.meta.url))}
+    import { withTestFolder } from ${JSON.stringify(new URL('test-folder.ts', import.meta.url))}
     process.stdin.resume()
     await withTestFolder((folder) => new Promise(() => process.stdout.write(folder)))`
   const child = spawn(process.execPath, ['--input-type=module', '--eval', program])

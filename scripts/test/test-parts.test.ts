@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { root } from '../support/run.mjs'
-import { ciNeeds, isInCi } from './selection.mjs'
-import { allTestFiles } from './test-files.mjs'
-import { partOf, parts } from './test-parts.mjs'
+import { root } from '../support/run.ts'
+import { ciNeeds, isInCi } from './selection.ts'
+import { allTestFiles } from './test-files.ts'
+import { partOf, parts } from './test-parts.ts'
 
 const files = allTestFiles().filter((path) => !import.meta.url.endsWith(path))
 const textOf = (path: string) => readFileSync(join(root, path), 'utf8')

@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest'
 import { objectsAt } from '../../packages/bucket/src/objects/objects-at.js'
 import { startMinio } from '../../packages/bucket/tests-support/minio.js'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
-import { condaProgram } from '../../scripts/programs/conda-programs.mjs'
+import { condaProgram } from '../../scripts/programs/conda-programs.ts'
 
 const program = condaProgram('minio')
 

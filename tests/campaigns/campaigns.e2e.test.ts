@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { runsAll } from '../../packages/core/tests-support/all-tests.js'
-import { bundleSources } from '../bundle-sources.mjs'
+import { bundleSources } from '../bundle-sources.ts'
 
 const canMount = process.platform === 'linux' && process.getuid?.() === 0
 const [fullDisks, damages] = runsAll ? ['18', '36'] : ['9', '12']

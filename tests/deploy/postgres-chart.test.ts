@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { kubernetesTools } from '../../scripts/programs/kubernetes-tools.mjs'
-import { run } from '../../scripts/support/run.mjs'
+import { kubernetesTools } from '../../scripts/programs/kubernetes-tools.ts'
+import { run } from '../../scripts/support/run.ts'
 import { Installation } from './installation.js'
 import { objectsIn, problemsOf } from './objects.js'
 

@@ -1,5 +1,5 @@
-import { run } from '../../scripts/support/run.mjs'
-import { bundleSources } from '../bundle-sources.mjs'
+import { run } from '../../scripts/support/run.ts'
+import { bundleSources } from '../bundle-sources.ts'
 
 /** Runs one kind of kills for a test, and resolves with its summary. */
 export async function runKills(name: string, ...args: string[]): Promise<string> {

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { beforeAll, expect, it } from 'vitest'
 import { runsAll } from '../../packages/core/tests-support/all-tests.js'
 import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
-import { bundleModel } from './bundle.mjs'
+import { bundleModel } from './bundle.ts'
 
 // The seeds take a few minutes, and many times as long beside other tests on a busy machine.
 const timeout = 1_800_000

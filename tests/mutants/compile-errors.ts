@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { runTool } from '../../scripts/support/run.mjs'
+import { runTool } from '../../scripts/support/run.ts'
 import { type Mutant, mutate } from './mutant.js'
 import type { WorkingCopy } from './working-copy.js'
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { withTestFolder } from '../../scripts/test/test-folder.mjs'
+import { withTestFolder } from '../../scripts/test/test-folder.ts'
 import { needsBuild } from './test-files.js'
 import type { WorkingCopy } from './working-copy.js'
 

@@ -1,6 +1,6 @@
 /** The command line of `npm run mutants`. */
 import { parseArgs } from 'node:util'
-import { seconds } from '../../scripts/support/step.mjs'
+import { seconds } from '../../scripts/support/step.ts'
 import { compileErrors } from './compile-errors.js'
 import { Judge, type Search, type Verdict } from './judge.js'
 import type { Mutant } from './mutant.js'

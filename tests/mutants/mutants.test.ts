@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { root } from '../../scripts/support/run.mjs'
+import { root } from '../../scripts/support/run.ts'
 import { mutate, otherPromises } from './mutant.js'
 import { readMutants } from './read-mutants.js'
 import { testFilesIn } from './test-files.js'

@@ -1,6 +1,6 @@
 /** The test files that may notice a mutant, and what they need. Paths begin at the root of the repository. */
 import { join, relative } from 'node:path'
-import { filesIn } from '../../scripts/support/unless-done.mjs'
+import { filesIn } from '../../scripts/support/unless-done.ts'
 
 /** The check of the edits would notice each, so it is left out. */
 export function testFilesIn(checkout: string): string[] {

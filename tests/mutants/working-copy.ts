@@ -15,8 +15,8 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
-import { root, run } from '../../scripts/support/run.mjs'
-import { cacheFolder, filesIn } from '../../scripts/support/unless-done.mjs'
+import { root, run } from '../../scripts/support/run.ts'
+import { cacheFolder, filesIn } from '../../scripts/support/unless-done.ts'
 import { type Mutant, mutate } from './mutant.js'
 
 /** Has the path of a copy that no run uses. */
@@ -80,7 +80,7 @@ export class WorkingCopy {
 
   async #setUp(step: 'setUp' | 'setUpTools'): Promise<void> {
     const program = `
-      const reports = [await (await import('./scripts/build/set-up.mjs')).${step}()].flat()
+      const reports = [await (await import('./scripts/build/set-up.ts')).${step}()].flat()
       process.exit(reports.every(({ result }) => result === 'ok') ? 0 : 1)`
     await run(process.execPath, ['--input-type=module', '--eval', program], { cwd: this.path })
   }

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, realpathSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
-import { root, run } from '../../scripts/support/run.mjs'
+import { root, run } from '../../scripts/support/run.ts'
 
 const installations = {
   with: ['classic-level', 'fs-native-extensions'],

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { openLog } from 'goethe'
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
-import { root } from '../../scripts/support/run.mjs'
+import { root } from '../../scripts/support/run.ts'
 
 let folder: string
 let directory: string

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { type BuildOptions, build } from 'esbuild'
 import { expect, onTestFinished, test } from 'vitest'
-import { root } from '../../scripts/support/run.mjs'
+import { root } from '../../scripts/support/run.ts'
 
 // `npm run smoke` names a project that has installed the packed package.
 const project = process.env.GOETHE_TEST_PROJECT

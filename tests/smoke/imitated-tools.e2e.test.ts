@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
-import { root, run } from '../../scripts/support/run.mjs'
+import { root, run } from '../../scripts/support/run.ts'
 
 /** Node.js exits with an error if the program waits for something that never comes. */
 function outputOf(program: string, ...words: string[]): Promise<string> {

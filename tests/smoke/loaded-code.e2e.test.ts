@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { expect, onTestFinished, test } from 'vitest'
 import { entries } from '../../bundle/entries.mjs'
-import { root, run } from '../../scripts/support/run.mjs'
+import { root, run } from '../../scripts/support/run.ts'
 
 const dist = join(root, 'bundle/dist')
 

@@ -1,7 +1,7 @@
 /** How long the appends of the last release wait while the present code upgrades the schema of their log. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type * as Postgres from '@goethe/postgres'
-import type * as ReleasedEngine from '../../../scripts/programs/released-engine.mjs'
+import type * as ReleasedEngine from '../../../scripts/programs/released-engine.ts'
 import { mustEqual } from '../../src/measure'
 import type { Run, Sample } from '../../src/scenario'
 import { type Pool, addressOf, createDatabase, withPool } from '../database'
@@ -68,7 +68,7 @@ async function measure({ scale }: Run, events: number): Promise<Sample> {
 
 /** Builds the engine of the last release from the git history. The script finds its files by its own address, so it is not bundled. */
 async function earlierRelease(): Promise<typeof Postgres> {
-  const script = new URL('../../scripts/programs/released-engine.mjs', import.meta.url).href
+  const script = new URL('../../scripts/programs/released-engine.ts', import.meta.url).href
   const { buildReleasedEngine } = (await import(script)) as typeof ReleasedEngine
   return (await import(await buildReleasedEngine())) as typeof Postgres
 }

@@ -1,7 +1,7 @@
 /** Installs an example that has its own package.json, outside the workspace. */
 import { cpSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { root, run } from '../../../scripts/support/run.mjs'
+import { root, run } from '../../../scripts/support/run.ts'
 
 /** The install depends on the registry. */
 export const installMs = 900_000

@@ -3,7 +3,7 @@ import { execFile, spawnSync } from 'node:child_process'
 import { cp, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { condaProgram } from '../../../scripts/programs/conda-programs.mjs'
+import { condaProgram } from '../../../scripts/programs/conda-programs.ts'
 
 const run = promisify(execFile)
 const python = condaProgram('python')

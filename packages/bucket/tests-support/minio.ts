@@ -1,4 +1,4 @@
-/** A real MinIO on the loopback address, with the bucket `goethe`. scripts/programs/conda-programs.mjs installs it. */
+/** A real MinIO on the loopback address, with the bucket `goethe`. scripts/programs/conda-programs.ts installs it. */
 import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'

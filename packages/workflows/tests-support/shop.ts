@@ -1,7 +1,7 @@
 import type { BasicLogApi } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect } from 'vitest'
-import { buildReleasedWorkflows } from '../../../scripts/programs/released-engine.mjs'
+import { buildReleasedWorkflows } from '../../../scripts/programs/released-engine.ts'
 import { type Run, type Workflows, workflows } from '../src/index.js'
 import type { OpenLog } from './logs.js'
 import { awaitPayment, fail, minute, withFinally } from './set-up.js'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { condaProgram } from '../../../scripts/programs/conda-programs.mjs'
+import { condaProgram } from '../../../scripts/programs/conda-programs.ts'
 import { runKills } from '../run-kills.js'
 
 const minio = condaProgram('minio')

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { lastRelease } from '../../../scripts/programs/released-engine.mjs'
-import { root } from '../../../scripts/support/run.mjs'
+import { lastRelease } from '../../../scripts/programs/released-engine.ts'
+import { root } from '../../../scripts/support/run.ts'
 import type { Edit } from '../upgrade-steps.js'
 
 /**

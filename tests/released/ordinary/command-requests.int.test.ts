@@ -2,7 +2,7 @@
 import type { BasicLogApi, EventLog, ReadTopics } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { type Goethe, loadLastRelease, today } from './versions.js'
 
 type Way = 'grpc' | 'http'

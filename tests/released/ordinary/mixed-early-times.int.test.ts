@@ -9,7 +9,7 @@ import {
 } from '../../../packages/postgres/tests-support/released-engine.js'
 import { releasedSchemaSql } from '../../../packages/postgres/tests-support/released-schema.js'
 import { useBareDatabase } from '../../../packages/postgres/tests-support/test-database.js'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { Logs } from './logs.js'
 import { type Goethe, loadLastRelease, today } from './versions.js'
 

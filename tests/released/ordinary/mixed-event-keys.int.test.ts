@@ -14,7 +14,7 @@ import { releasedSchemaSql } from '../../../packages/postgres/tests-support/rele
 import { useBareDatabase } from '../../../packages/postgres/tests-support/test-database.js'
 import { appendToSend, eventLogMethods } from '../../../packages/protocol/src/index.js'
 import { grpcCaller } from '../../../packages/server/tests-support/grpc-caller.js'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { Logs } from './logs.js'
 import { type Goethe, loadLastRelease, today } from './versions.js'
 

@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { hasReleasedEngine } from '../../../packages/postgres/tests-support/released-engine.js'
 import { releasedSchemaSql } from '../../../packages/postgres/tests-support/released-schema.js'
 import { useBareDatabase } from '../../../packages/postgres/tests-support/test-database.js'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { Logs } from './logs.js'
 import { loadLastRelease, today } from './versions.js'
 

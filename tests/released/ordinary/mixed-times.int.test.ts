@@ -2,7 +2,7 @@
 import { type BasicLogApi, type ReadOptions, expireTopics } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { Logs } from './logs.js'
 import { type Goethe, loadLastRelease, today } from './versions.js'
 

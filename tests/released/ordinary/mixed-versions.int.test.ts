@@ -3,7 +3,7 @@ import type { BasicLogApi } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { Logs } from './logs.js'
 import { type Goethe, loadLastRelease, today } from './versions.js'
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { warn } from '../../../packages/core/src/contract/warnings/warn.js'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { assertKept } from './compare.js'
 import { type Program, usualWays } from './program.js'
 import { appends } from './programs/appends.js'

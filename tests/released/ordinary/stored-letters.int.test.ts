@@ -7,7 +7,7 @@ import {
   restored,
 } from '../../../packages/core/tests-support/earlier-letters.js'
 import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
 import { loadLastRelease, today } from './versions.js'
 
 test.skipIf(!hasLastRelease())('the dead letters of the last release go no sooner', async () => {

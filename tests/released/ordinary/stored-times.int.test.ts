@@ -9,8 +9,8 @@ import { copyLog } from '../../../packages/core/conformance/support.js'
 import { appendShuffled, expectRightTimes } from '../../../packages/core/tests-support/late-log.js'
 import { problemsOf } from '../../../packages/core/tests-support/problems.js'
 import { tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
-import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
-import { root } from '../../../scripts/support/run.mjs'
+import { hasLastRelease } from '../../../scripts/programs/released-engine.ts'
+import { root } from '../../../scripts/support/run.ts'
 import { type Goethe, loadLastRelease, today } from './versions.js'
 
 let directory: string

@@ -8,7 +8,7 @@ import { workflowRuns, workflows } from '@goethe/workflows'
 import { readConfig } from '../../../packages/server/src/config/read-config.js'
 import { startServer } from '../../../packages/server/src/goethe.js'
 import { serve } from '../../../packages/server/src/serve.js'
-import { buildReleasedLibrary } from '../../../scripts/programs/released-engine.mjs'
+import { buildReleasedLibrary } from '../../../scripts/programs/released-engine.ts'
 
 export const today = {
   connect,

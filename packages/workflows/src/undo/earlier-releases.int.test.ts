@@ -6,7 +6,7 @@ import {
   release06,
   release09,
   release010,
-} from '../../../../scripts/programs/released-engine.mjs'
+} from '../../../../scripts/programs/released-engine.ts'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
 import { useBareDatabase } from '../../../postgres/tests-support/test-database.js'
 import { type OpenLog, inMemory } from '../../tests-support/logs.js'

@@ -1,6 +1,0 @@
-// For `node --import`: lets the process import the TypeScript sources.
-import { registerHooks } from 'node:module'
-import { load, resolve } from './source-hooks.mjs'
-
-registerHooks({ resolve, load })
-process.setSourceMapsEnabled(true)
