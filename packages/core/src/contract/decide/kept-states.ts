@@ -4,6 +4,7 @@
  * A state may hold data of events that are redacted or deleted later, so it must not stay for ever. An embedded log
  * reports its removals here. A client learns only of its own, so its states expire after two sweeps of a timer.
  */
+import { shareTopic } from '../arguments/cursor-topics.js'
 import type { FoldOptions } from '../api/decision-api.js'
 import type { TopicSelector } from '../api/read-api.js'
 import {
@@ -143,7 +144,7 @@ export class KeptStates {
       return
     }
     this.lastErasure = this.lastErasure.next = { topics }
-    for (const [key, kept] of this.#states) if (overlap(topics, kept.topics)) this.delete(key)
+    for (const [key, kept] of this.#states) if (shareTopic(topics, kept.topics)) this.delete(key)
     if (this.#states.size === 0) this.clear()
   }
 
@@ -193,15 +194,8 @@ export class KeptStates {
 
 export function isErasedAfter(erasure: Erasure | undefined, topics: CheckedTopics): boolean {
   for (let later = erasure?.next; later !== undefined; later = later.next)
-    if (overlap(later.topics, topics)) return true
+    if (shareTopic(later.topics, topics)) return true
   return false
-}
-
-function overlap(one: CheckedTopics, other: CheckedTopics): boolean {
-  if (one.type === 'topic') return readsTopic(other, one.topic)
-  if (one.type === 'list') return one.topics.some((topic) => readsTopic(other, topic))
-  if (other.type !== 'prefix') return overlap(other, one)
-  return one.prefix.startsWith(other.prefix) || other.prefix.startsWith(one.prefix)
 }
 
 function includes(all: CheckedTopics, part: CheckedTopics): boolean {

@@ -31,6 +31,3 @@ export const producerStatesMax = 65_536
  * each.
  */
 export const labelAgesMax = 100_000
-
-/** The log remembers so many trimmed topics for their erasure. Beyond that, the erasure visits all topics. */
-export const unerasedTopicsMax = 10_000

@@ -76,3 +76,6 @@ export const trimmedTimesMax = 8192
 
 /** Retention reads at most so many events to find the late ones that are too old, before it trims them. */
 export const agedEventsMax = 8192
+
+/** The log remembers so many trimmed topics for their erasure. Beyond that, the erasure visits all topics. */
+export const unerasedTopicsMax = 10_000

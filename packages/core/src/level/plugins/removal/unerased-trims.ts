@@ -2,7 +2,7 @@
  * Remembers the topics whose trimmed events may still be in the files, so that an erasure need not visit the others.
  * Nothing of this is stored: after the opening, any topic may have such events.
  */
-import { unerasedTopicsMax } from '../../state/tuning.js'
+import { unerasedTopicsMax } from './tuning.js'
 
 /** The trims between the beginnings of two erasures. */
 interface Period {
