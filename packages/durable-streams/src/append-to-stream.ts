@@ -5,7 +5,7 @@ import { type Producer, orderOf } from './producer-order.js'
 import { StreamChanges } from './stream-changes.js'
 import { messageEvent } from './stream-end.js'
 import { mediaTypeOf, someMessagesOf } from './stream-messages.js'
-import { type Place, expectationOf, offsetOf } from './stream-place.js'
+import { type StreamPosition, expectationOf, offsetOf } from './stream-position.js'
 import { StreamRefusal } from './stream-refusal.js'
 import { stateTopicOf } from './stream-topics.js'
 import { type Writer, lastOfProducer, lastStreamSeq, writtenBy } from './stream-writers.js'
@@ -28,7 +28,7 @@ export interface AppendRequest extends Writer {
 }
 
 export interface Appended {
-  readonly next: Place
+  readonly next: StreamPosition
   readonly isClosed: boolean
   /** The last request of the producer that was accepted, if the request names a producer. */
   readonly producer: Producer | undefined
@@ -39,8 +39,8 @@ export interface Appended {
 }
 
 /**
- * Requests that depend on what came before them take their turn, so that they do not prevent each
- * other. Others run together.
+ * A request whose outcome depends on earlier appends takes the topic's lock exclusively, so that such requests do not
+ * fail each other's conditions. Other requests run concurrently.
  */
 export function appendToStream(
   streams: Streams,
@@ -94,12 +94,12 @@ async function append(streams: Streams, request: AppendRequest): Promise<Appende
   }
 }
 
-/** Resolves with the place of the last new event, if there is one. */
+/** Resolves with the position of the last new event, if there is one. */
 async function write(
   { log }: Streams,
   stream: Stream,
   request: AppendRequest,
-): Promise<Place | undefined> {
+): Promise<StreamPosition | undefined> {
   const { topic, record, changed, last } = stream
   const { body, charset, closes, producer, signal } = request
   const messages =

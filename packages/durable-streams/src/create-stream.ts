@@ -4,7 +4,12 @@ import { type ForkPoint, forkPointOf } from './fork-point.js'
 import { StreamChanges } from './stream-changes.js'
 import { messageEvent } from './stream-end.js'
 import { mediaTypeOf, messagesOf } from './stream-messages.js'
-import { type Place, isSamePlace, offsetOf, placeOfOffset } from './stream-place.js'
+import {
+  type StreamPosition,
+  isSamePosition,
+  offsetOf,
+  positionOfOffset,
+} from './stream-position.js'
 import type { StreamRecord } from './stream-record.js'
 import { StreamRefusal } from './stream-refusal.js'
 import { type Stream, type Streams, tailOf } from './streams.js'
@@ -17,7 +22,7 @@ export interface ForkRequest {
   /** The topic of the source. */
   readonly source: string
   /** Default: the end of the source. */
-  readonly offset: Place | undefined
+  readonly offset: StreamPosition | undefined
   readonly subOffset: number
 }
 
@@ -38,7 +43,7 @@ export interface CreateRequest {
 
 export interface Created {
   readonly contentType: string
-  readonly next: Place
+  readonly next: StreamPosition
   readonly isClosed: boolean
   readonly isNew: boolean
 }
@@ -163,7 +168,7 @@ function isSameFork(asked: ForkRequest | undefined, { fork }: StreamRecord): boo
   if (asked === undefined || fork === undefined) return asked === fork
   if (asked.source !== fork.source || asked.subOffset !== fork.subOffset) return false
   // The end of the source may be another one by now.
-  return asked.offset === undefined || isSamePlace(asked.offset, placeOfOffset(fork.offset)!)
+  return asked.offset === undefined || isSamePosition(asked.offset, positionOfOffset(fork.offset)!)
 }
 
 function isSameExpiry(asked: Expiry, { expiresAt, ttlSeconds }: Expiry): boolean {

@@ -4,7 +4,7 @@
  */
 import { StreamChanges } from './stream-changes.js'
 import { endOf } from './stream-end.js'
-import { offsetOf } from './stream-place.js'
+import { offsetOf } from './stream-position.js'
 import type { StreamRecord } from './stream-record.js'
 import type { Stream, Streams } from './streams.js'
 import type { TopicLocks } from './topic-locks.js'
@@ -54,7 +54,7 @@ export async function releaseSource(
   const source = await streams.load(fork.source)
   const record = changes.recordOf(source)
   const forks = (record.forks ?? 0) - 1
-  // Somebody has deleted the state of the source.
+  // The source counts no fork, so somebody has deleted its state topic.
   if (forks < 0) return []
   if (source.presence !== 'kept') {
     changes.set(source, { ...record, forks })

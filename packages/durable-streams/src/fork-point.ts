@@ -3,7 +3,7 @@ import type { LogEvent } from '@goethe/core'
 import { literally } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { isJsonStream } from './stream-messages.js'
-import { type Place, beginning, isSamePlace, offsetOf } from './stream-place.js'
+import { type StreamPosition, beginning, isSamePosition, offsetOf } from './stream-position.js'
 import { pageOf, rangesOf } from './stream-pages.js'
 import type { Inherited } from './stream-record.js'
 import { StreamRefusal } from './stream-refusal.js'
@@ -12,7 +12,7 @@ import { type Stream, tailOf } from './streams.js'
 export interface ForkPoint {
   readonly inherited: readonly Inherited[]
   /** The last inherited event. */
-  readonly place: Place
+  readonly position: StreamPosition
   /**
    * The beginning of the next event, if the fork begins within it. The fork has a copy, with the type
    * and the tags by which a redaction finds it.
@@ -27,15 +27,15 @@ export interface ForkPoint {
 export async function forkPointOf(
   log: StreamLog,
   source: Stream,
-  offset: Place,
+  offset: StreamPosition,
   subOffset: number,
 ): Promise<ForkPoint> {
-  if (!(await hasPlace(log, source, offset))) {
+  if (!(await hasPosition(log, source, offset))) {
     throw invalid(`Stream-Fork-Offset is not an offset of stream '${source.topic}'`)
   }
   if (subOffset === 0) return pointAt(source, offset)
   if (isJsonStream(source.record.contentType)) {
-    return pointAt(source, await placeAfter(log, source, offset, subOffset))
+    return pointAt(source, await positionAfter(log, source, offset, subOffset))
   }
   const { events, next } = await pageOf(log, source, offset, { eventsMax: 1 })
   const { payload } = events[0] ?? { payload: new Uint8Array() }
@@ -48,44 +48,50 @@ export async function forkPointOf(
   }
 }
 
-async function hasPlace(log: StreamLog, source: Stream, place: Place): Promise<boolean> {
-  const ranges = rangesOf(source)
-  if ([beginning, ranges[0]!.after, tailOf(source)].some((known) => isSamePlace(known, place)))
-    return true
-  const range = ranges.find(({ after, through }) => {
-    return place.id > after.id && (through === undefined || place.id <= through.id)
-  })
-  const event = range && (await log.seek(literally(range.topic), place.id))
-  return event !== undefined && isSamePlace(event, place)
-}
-
-/** Returns the place that is `count` events after another. */
-async function placeAfter(
+async function hasPosition(
   log: StreamLog,
   source: Stream,
-  from: Place,
-  count: number,
-): Promise<Place> {
-  let place = from
-  for (let left = count; left > 0;) {
-    const { events } = await pageOf(log, source, place, { eventsMax: left })
-    const last = events.at(-1)
-    if (last === undefined) throw tooFar(`${count} messages`)
-    place = last
-    left -= events.length
-  }
-  return place
+  position: StreamPosition,
+): Promise<boolean> {
+  const ranges = rangesOf(source)
+  if (
+    [beginning, ranges[0]!.after, tailOf(source)].some((known) => isSamePosition(known, position))
+  )
+    return true
+  const range = ranges.find(({ after, through }) => {
+    return position.id > after.id && (through === undefined || position.id <= through.id)
+  })
+  const event = range && (await log.seek(literally(range.topic), position.id))
+  return event !== undefined && isSamePosition(event, position)
 }
 
-/** Returns the ranges of the source up to a place. */
-function pointAt(source: Stream, place: Place): ForkPoint {
+/** Returns the position that is `count` events after another. */
+async function positionAfter(
+  log: StreamLog,
+  source: Stream,
+  from: StreamPosition,
+  count: number,
+): Promise<StreamPosition> {
+  let position = from
+  for (let left = count; left > 0;) {
+    const { events } = await pageOf(log, source, position, { eventsMax: left })
+    const last = events.at(-1)
+    if (last === undefined) throw tooFar(`${count} messages`)
+    position = last
+    left -= events.length
+  }
+  return position
+}
+
+/** Returns the ranges of the source up to a position. */
+function pointAt(source: Stream, position: StreamPosition): ForkPoint {
   const inherited: Inherited[] = []
-  for (const { topic, after, through = place } of rangesOf(source)) {
-    if (place.id <= after.id) continue
-    const end = through.id < place.id ? through : place
+  for (const { topic, after, through = position } of rangesOf(source)) {
+    if (position.id <= after.id) continue
+    const end = through.id < position.id ? through : position
     inherited.push({ topic, after: offsetOf(after), through: offsetOf(end) })
   }
-  return { inherited, place, copied: [] }
+  return { inherited, position, copied: [] }
 }
 
 function tooFar(missing: string): StreamRefusal {

@@ -1,5 +1,5 @@
 /** Reads a stream in pages, and waits for new events at its end. */
-import type { Place } from './stream-place.js'
+import type { StreamPosition } from './stream-position.js'
 import { type Page, pageOf } from './stream-pages.js'
 import { StreamWatch, type WatchOptions } from './stream-watch.js'
 import { type Stream, type Streams, startOf } from './streams.js'
@@ -10,25 +10,25 @@ export interface LivePage extends Page {
 }
 
 /**
- * Yields the events after a place: first at least one page, which may be empty, and then new events
+ * Yields the events after a position: first at least one page, which may be empty, and then new events
  * as they come. Yields undefined whenever there were none for `quietMs`. Ends after the last page of
  * a closed stream, or if the stream is deleted.
  */
 export async function* livePages(
   streams: Streams,
   stream: Stream,
-  from: Place,
+  from: StreamPosition,
   options: WatchOptions,
 ): AsyncGenerator<LivePage | undefined> {
-  let place = from
-  for await (const page of storedPages(streams, stream, place, options)) {
+  let position = from
+  for await (const page of storedPages(streams, stream, position, options)) {
     yield page
-    place = page.next
+    position = page.next
     if (page.isClosed) return
   }
   const { topic } = stream
   const start = startOf(stream.record)
-  const event = place.id > start.id ? place.id : start.id
+  const event = position.id > start.id ? position.id : start.id
   const watch = new StreamWatch(streams.log, topic, { event, change: stream.changed.id }, options)
   try {
     for (;;) {
@@ -40,13 +40,13 @@ export async function* livePages(
         if (changed.presence !== 'present' || startOf(changed.record).id !== start.id) return
         if (changed.record.isClosed !== true) continue
         // The final events were written together with the change, but may not have arrived.
-        yield* storedPages(streams, changed, place, options)
+        yield* storedPages(streams, changed, position, options)
         return
       } else {
         const { id, sequence } = news.at(-1)!
-        place = { id, sequence }
+        position = { id, sequence }
         const isUpToDate = (await streams.lastOf(topic)).id === id
-        yield { events: news, next: place, isUpToDate, isClosed: false }
+        yield { events: news, next: position, isUpToDate, isClosed: false }
       }
     }
   } finally {
@@ -58,13 +58,13 @@ export async function* livePages(
 async function* storedPages(
   { log }: Streams,
   stream: Stream,
-  from: Place,
+  from: StreamPosition,
   { signal }: WatchOptions,
 ): AsyncGenerator<LivePage> {
-  for (let place = from; ;) {
-    const page = await pageOf(log, stream, place, { signal })
+  for (let position = from; ;) {
+    const page = await pageOf(log, stream, position, { signal })
     yield { ...page, isClosed: page.isUpToDate && stream.record.isClosed === true }
     if (page.isUpToDate) return
-    place = page.next
+    position = page.next
   }
 }

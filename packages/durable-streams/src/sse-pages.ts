@@ -2,7 +2,7 @@
 import type { LogEvent } from '@goethe/core'
 import type { LivePage } from './live-pages.js'
 import { isJsonStream, isTextStream, jsonOf } from './stream-messages.js'
-import { offsetOf } from './stream-place.js'
+import { offsetOf } from './stream-position.js'
 
 export class SsePages {
   readonly #contentType: string

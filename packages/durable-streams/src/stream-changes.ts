@@ -1,10 +1,11 @@
 /**
- * Changes of one or several streams that are written together or not at all. They are written only
- * if each of the streams is still as it was loaded; otherwise `write` rejects with GOETHE_CONFLICT.
+ * Changes of one or several streams that are written together or not at all. Each change is a new record in the
+ * stream's state topic. They are written only if each of the streams is still as it was loaded; otherwise `write`
+ * rejects with GOETHE_CONFLICT.
  */
 import type { AbortSignalLike, AppendEntry, Receipt } from '@goethe/core'
 import type { StreamLog } from './stream-log.js'
-import { type Place, expectationOf, offsetOf } from './stream-place.js'
+import { type StreamPosition, expectationOf, offsetOf } from './stream-position.js'
 import type { StreamRecord } from './stream-record.js'
 import { stateTopicOf } from './stream-topics.js'
 import type { Stream } from './streams.js'
@@ -12,7 +13,7 @@ import type { Stream } from './streams.js'
 interface Change {
   readonly stream: Stream
   readonly record: StreamRecord
-  /** True if also new events of the stream prevent the change. */
+  /** True if the change also fails when the stream has got new events since it was loaded. */
   readonly isFinal: boolean
 }
 
@@ -35,7 +36,7 @@ export class StreamChanges {
   }
 
   /** Deletes a stream whose events nobody needs, up to `end`. */
-  remove(stream: Stream, end: Place): void {
+  remove(stream: Stream, end: StreamPosition): void {
     const { contentType } = stream.record
     this.end(stream, { contentType, start: offsetOf(end), deleted: 'removed' })
   }

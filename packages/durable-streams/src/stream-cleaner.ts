@@ -48,7 +48,7 @@ export class StreamCleaner {
 
   /** Idempotent. */
   start(): void {
-    if (this.#cancel === undefined) this.#plan()
+    if (this.#cancel === undefined) this.#scheduleStep()
   }
 
   stop(): void {
@@ -61,13 +61,13 @@ export class StreamCleaner {
     return this.#visit(topics.flatMap((topic) => [stateTopicOf(topic), writersTopicOf(topic)]))
   }
 
-  #plan(): void {
+  #scheduleStep(): void {
     if (this.#isStopped) return
-    const step = (): void => void this.#step().finally(() => this.#plan())
+    const step = (): void => void this.#step().finally(() => this.#scheduleStep())
     this.#cancel = this.#options.clock.setTimer(step, stepMs, 'background')
   }
 
-  /** Looks after some of the server's own topics. */
+  /** Cleans up the streams to which these state topics and topics of writers' records belong. */
   async #visit(topics: readonly string[]): Promise<void> {
     const { streams, log } = this.#options
     for (const topic of topics) {
@@ -99,7 +99,7 @@ export class StreamCleaner {
   async #clean(topic: string): Promise<void> {
     const { streams, log } = this.#options
     const change = await log.seek(literally(stateTopicOf(topic)), 'end')
-    if (change === undefined || !needsCare(recordOf(change))) return
+    if (change === undefined || !mayNeedCleaning(recordOf(change))) return
     const stream = await streams.load(topic)
     if (stream.changed.id !== change.id) return
     const isRemoved = recordOf(change).deleted === 'removed'
@@ -125,6 +125,6 @@ export class StreamCleaner {
 }
 
 /** False for most streams: there is nothing to remove, and never will be. */
-function needsCare({ ttlSeconds, expiresAt, deleted, start }: StreamRecord): boolean {
+function mayNeedCleaning({ ttlSeconds, expiresAt, deleted, start }: StreamRecord): boolean {
   return [ttlSeconds, expiresAt, deleted, start].some((property) => property !== undefined)
 }

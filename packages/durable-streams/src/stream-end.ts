@@ -1,25 +1,26 @@
 /**
- * Decides which events go with a stream that has ended. Other APIs can append to its topic at any
- * time, and their events must not go unless somebody with the right `admin` wanted that.
+ * Decides which events go with a stream that has ended. Other APIs can append to its topic at any time, and their
+ * events must not go unless somebody with the permission `admin` wanted that. So if the creator of an expiring stream
+ * lacks it, the stream marks its messages in their metadata, and its expiry stops at the first event without the mark.
  */
 import type { LogEvent, NewEvent } from '@goethe/core'
 import { literally, originOf } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
-import { type Place, placeOfOffset } from './stream-place.js'
+import { type StreamPosition, positionOfOffset } from './stream-position.js'
 import type { StreamRecord } from './stream-record.js'
 import { type Stream, isOver, startOf } from './streams.js'
 
 const mark = { expiresWithStream: true }
 
-/** Returns a message as an event, with a mark if the stream removes no others. */
+/** Returns a message as an event, with the mark if the stream's expiry removes only marked events. */
 export function messageEvent({ expiresOnlyMarked }: StreamRecord, payload: Uint8Array): NewEvent {
   return expiresOnlyMarked ? { payload, metadata: mark } : { payload }
 }
 
 /** Returns the last event to remove with a stream that has expired, is kept, or is being deleted. */
-export async function endOf(log: StreamLog, stream: Stream): Promise<Place> {
+export async function endOf(log: StreamLog, stream: Stream): Promise<StreamPosition> {
   const { topic, record, changed, last } = stream
-  if (record.end !== undefined) return placeOfOffset(record.end)!
+  if (record.end !== undefined) return positionOfOffset(record.end)!
   if (stream.presence === 'present') return last
   let end = startOf(record)
   let usedAt = stream.touchedAt
@@ -39,6 +40,7 @@ export async function endOf(log: StreamLog, stream: Stream): Promise<Place> {
   return last.id > end.id ? last : end
 }
 
+/** Whether the event may have come through another API, so that the stream's expiry must keep it. */
 function isForeign({ expiresOnlyMarked }: StreamRecord, event: LogEvent): boolean {
   if (!expiresOnlyMarked) return false
   // A redaction removes the mark. What it leaves of an event may still matter to conditions.

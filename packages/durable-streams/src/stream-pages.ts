@@ -5,7 +5,12 @@
 import type { AbortSignalLike, LogEvent } from '@goethe/core'
 import { literally } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
-import { type Place, beginning, isSamePlace, placeOfOffset } from './stream-place.js'
+import {
+  type StreamPosition,
+  beginning,
+  isSamePosition,
+  positionOfOffset,
+} from './stream-position.js'
 import type { Inherited, StreamRecord } from './stream-record.js'
 import { StreamRefusal } from './stream-refusal.js'
 import { type Stream, startOf, tailOf } from './streams.js'
@@ -13,7 +18,7 @@ import { type Stream, startOf, tailOf } from './streams.js'
 export interface Page {
   readonly events: readonly LogEvent[]
   /** Where the next page begins. */
-  readonly next: Place
+  readonly next: StreamPosition
   /** True if the page ends with the last event that the stream had when it was read. */
   readonly isUpToDate: boolean
 }
@@ -27,9 +32,9 @@ interface PageOptions {
 /** A range of events of a topic. */
 export interface Range {
   readonly topic: string
-  readonly after: Place
+  readonly after: StreamPosition
   /** Undefined for the stream's own events. */
-  readonly through: Place | undefined
+  readonly through: StreamPosition | undefined
 }
 
 /** An answer has at most this many events and bytes, but at least one event. */
@@ -42,21 +47,21 @@ export function rangesOf({ topic, record }: Pick<Stream, 'topic' | 'record'>): R
 }
 
 /**
- * Returns the events after a place. Refuses a place if events after it were removed, because the
+ * Returns the events after a position. Refuses a position if events after it were removed, because the
  * reader would miss them. At the beginning it returns what is left.
  */
 export async function pageOf(
   log: StreamLog,
   stream: Stream,
-  from: Place,
+  from: StreamPosition,
   { signal, eventsMax = pageEvents }: PageOptions = {},
 ): Promise<Page> {
   const events: LogEvent[] = []
   let bytes = 0
   let next = from
-  const checks = !isSamePlace(from, beginning)
+  const refusesGaps = !isSamePosition(from, beginning)
   for (const { topic, after, through, isCut } of rangesAfter(stream, from)) {
-    let before: Place = after
+    let before: StreamPosition = after
     const to = through && through.id + 1n
     for await (const event of log.read(literally(topic), {
       from: { after: after.id },
@@ -66,7 +71,8 @@ export async function pageOf(
     })) {
       // The topic may have been created again after the range began, with sequences from 1.
       const isFirst = before === after && !isCut && event.sequence === 1
-      if (checks && !isFirst && event.sequence !== before.sequence + 1) throw removedError(stream)
+      if (refusesGaps && !isFirst && event.sequence !== before.sequence + 1)
+        throw removedError(stream)
       const isFull = events.length > 0 && bytes + event.payload.length > pageBytes
       if (events.length >= eventsMax || isFull) return { events, next, isUpToDate: false }
       events.push(event)
@@ -77,20 +83,20 @@ export async function pageOf(
     const end = through ?? tailOf(stream)
     if (end.id <= next.id) continue
     // There were events up to here, and now there are none.
-    if (checks && end.id > before.id) throw removedError(stream)
+    if (refusesGaps && end.id > before.id) throw removedError(stream)
     next = end
   }
   return { events, next, isUpToDate: true }
 }
 
-/** Returns the rest of the ranges after a place. The first one is cut if the place is within it. */
-function rangesAfter(stream: Stream, from: Place): (Range & { isCut: boolean })[] {
+/** Returns the rest of the ranges after a position. The first one is cut if the position is within it. */
+function rangesAfter(stream: Stream, from: StreamPosition): (Range & { isCut: boolean })[] {
   const ranges = rangesOf(stream).map((range) => ({ ...range, isCut: false }))
   const at = ranges.findIndex(({ through }) => through === undefined || through.id > from.id)
   const [first, ...rest] = ranges.slice(at)
   const isBetween = from.id === 0n || ranges[at - 1]?.through?.id === from.id
   if (isBetween || from.id === first!.after.id) return [first!, ...rest]
-  // The place is in a deleted stream that had the same name.
+  // The position is in a deleted stream that had the same name.
   if (from.id < first!.after.id) throw removedError(stream)
   return [{ ...first!, after: from, isCut: true }, ...rest]
 }
@@ -98,8 +104,8 @@ function rangesAfter(stream: Stream, from: Place): (Range & { isCut: boolean })[
 function inheritedOf({ inherited = [] }: StreamRecord): Range[] {
   return inherited.map(({ topic, after, through }: Inherited) => ({
     topic,
-    after: placeOfOffset(after)!,
-    through: placeOfOffset(through)!,
+    after: positionOfOffset(after)!,
+    through: positionOfOffset(through)!,
   }))
 }
 

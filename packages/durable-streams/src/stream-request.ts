@@ -4,7 +4,7 @@ import { GoetheError } from '@goethe/core'
 import type { Expiry, ForkRequest } from './create-stream.js'
 import type { Producer } from './producer-order.js'
 import { isJsonStream } from './stream-messages.js'
-import { type Place, beginning, placeOfOffset } from './stream-place.js'
+import { type StreamPosition, beginning, positionOfOffset } from './stream-position.js'
 import { jsonType } from './stream-record.js'
 import { topicOfPath } from './stream-topics.js'
 
@@ -50,7 +50,7 @@ export function forkOf(headers: IncomingHttpHeaders): ForkRequest | undefined {
   if (source !== undefined) {
     return {
       source: topicOfUrlPath(source),
-      offset: offset === undefined ? undefined : placeOf(offset, 'Stream-Fork-Offset'),
+      offset: offset === undefined ? undefined : positionOf(offset, 'Stream-Fork-Offset'),
       subOffset: subOffset ?? 0,
     }
   }
@@ -77,9 +77,9 @@ export function streamSeqOf(headers: IncomingHttpHeaders): string | undefined {
 }
 
 /** Parses an offset that a client got from the server, or -1 for the beginning. */
-export function placeOf(offset: string, name: string): Place {
-  const place = offset === '-1' ? beginning : placeOfOffset(offset)
-  if (place !== undefined) return place
+export function positionOf(offset: string, name: string): StreamPosition {
+  const position = offset === '-1' ? beginning : positionOfOffset(offset)
+  if (position !== undefined) return position
   throw invalid(`${name} must be an offset that the server has returned, or -1`)
 }
 

@@ -17,9 +17,9 @@ export class StreamWatch {
   readonly #options: WatchOptions
   readonly #events: Batches
   readonly #changes: Batches
-  /** True while a source was asked and has not answered. */
-  #asksEvents = false
-  #asksChanges = false
+  /** True while a call of `next` on that reader is in flight. */
+  #isReadingEvents = false
+  #isReadingChanges = false
   #arrived: LogEvent[] | undefined
   #hasChanged = false
   #failure: { readonly error: unknown } | undefined
@@ -50,8 +50,8 @@ export class StreamWatch {
    * the reader of a topic does.
    */
   async next(): Promise<LogEvent[] | 'changed' | 'quiet'> {
-    this.#ask()
-    if (!this.#hasNews) await this.#news()
+    this.#startReads()
+    if (!this.#hasNews) await this.#waitForNews()
     if (this.#failure !== undefined) throw this.#failure.error
     const arrived = this.#arrived
     if (arrived !== undefined) {
@@ -71,18 +71,18 @@ export class StreamWatch {
     return this.#arrived !== undefined || this.#hasChanged || this.#failure !== undefined
   }
 
-  #ask(): void {
-    if (!this.#asksEvents && this.#arrived === undefined) {
-      this.#asksEvents = true
+  #startReads(): void {
+    if (!this.#isReadingEvents && this.#arrived === undefined) {
+      this.#isReadingEvents = true
       this.#take(this.#events, (events) => {
-        this.#asksEvents = false
+        this.#isReadingEvents = false
         this.#arrived = events
       })
     }
-    if (!this.#asksChanges && !this.#hasChanged) {
-      this.#asksChanges = true
+    if (!this.#isReadingChanges && !this.#hasChanged) {
+      this.#isReadingChanges = true
       this.#take(this.#changes, () => {
-        this.#asksChanges = false
+        this.#isReadingChanges = false
         this.#hasChanged = true
       })
     }
@@ -103,7 +103,7 @@ export class StreamWatch {
     })
   }
 
-  async #news(): Promise<void> {
+  async #waitForNews(): Promise<void> {
     const { clock, quietMs } = this.#options
     const { ended, end } = startWait(clock, quietMs)
     this.#wake = end

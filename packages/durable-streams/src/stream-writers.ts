@@ -1,6 +1,7 @@
 /**
- * What the writers of a stream have done last. An append stores this as a writer's record, and as a
- * mark on its last message. Earlier releases have stored only the mark, so the later of the two counts.
+ * Remembers each producer's last request, and the last `Stream-Seq` of a stream, so that repeated and reordered
+ * requests are recognized. An append stores them twice: as a record in a topic of the server, and as a *mark*, which is
+ * tags and metadata on its last message. Earlier releases have stored only the mark, so the later of the two counts.
  */
 import type { AppendEntry, NewEvent } from '@goethe/core'
 import { literally, originOf, streamTags } from '@goethe/core/internal'

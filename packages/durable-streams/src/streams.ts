@@ -1,9 +1,12 @@
-/** The streams of a log: finds out how each one is now. */
+/**
+ * Loads the present state of a stream. A stream has two topics: one with its messages, and a *state topic*, whose last
+ * event is the stream's record, with its content type, its expiry, and whether it is closed or deleted.
+ */
 import { type Consistency, GoetheError, type TopicDescription, isGoetheError } from '@goethe/core'
 import { literally, nanoseconds } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { LastingGaps } from './lasting-gaps.js'
-import { type Place, beginning, placeOfOffset } from './stream-place.js'
+import { type StreamPosition, beginning, positionOfOffset } from './stream-position.js'
 import { type StreamRecord, recordOf, recordOfTopic } from './stream-record.js'
 import { StreamRefusal } from './stream-refusal.js'
 import { stateTopicOf } from './stream-topics.js'
@@ -18,22 +21,25 @@ export interface Stream {
   readonly isExpired: boolean
   readonly record: StreamRecord
   /** The last event of the state topic. */
-  readonly changed: Place
+  readonly changed: StreamPosition
   /** The last event of the topic. */
-  readonly last: Place
+  readonly last: StreamPosition
   /** No event of the topic had a lower id. Undefined if there is no such topic. */
   readonly createdId: bigint | undefined
-  /** When the stream was last read or changed, in UNIX nanoseconds. */
+  /** When the stream was last read or its record changed, in UNIX nanoseconds. */
   readonly touchedAt: bigint
-  /** When the stream was last used, in UNIX nanoseconds. */
+  /** The later of `touchedAt` and the last append, in UNIX nanoseconds. */
   readonly usedAt: bigint
 }
 
 /** The consumer of a state topic whose cursor tells when the stream was last read. */
 const reader = 'last-read'
 
-/** The time to live counts from a recorded use. Uses within this part of it are not recorded. */
-const unrecorded = 10n
+/**
+ * The time to live counts from the last recorded use. To save writes, a read is recorded only if that use is older than
+ * the time to live divided by this.
+ */
+const ttlDivisor = 10n
 
 /** How often a request decides again because the stream has changed meanwhile. */
 const attemptsMax = 100
@@ -92,12 +98,15 @@ export class Streams {
   }
 
   /**
-   * Returns a stream for a reader who has got its events up to a place, perhaps from another member of
+   * Returns a stream for a reader who has got its events up to a position, perhaps from another member of
    * a cluster. Refuses as `present` does.
    */
   async readable(
     topic: string,
-    { from = beginning, consistency }: { from?: Place | undefined; consistency: Consistency },
+    {
+      from = beginning,
+      consistency,
+    }: { from?: StreamPosition | undefined; consistency: Consistency },
   ): Promise<Stream> {
     if (consistency === 'linearizable') await this.log.confirm()
     const stream = await this.decide(() => this.present(topic))
@@ -107,10 +116,9 @@ export class Streams {
   }
 
   /**
-   * Decides on a request by what this server knows. Before it refuses one, it makes sure that it
-   * knows everything that was acknowledged, also by other members of a cluster. If the stream changes
-   * while it decides, it decides again. It is as careful with a result that `isUnwritten`, because no
-   * write has checked that one at the leader.
+   * Runs `decide` on the state that this server has, which may be stale in a cluster. It catches up with all
+   * acknowledged writes and runs `decide` again in three cases: after a conflict, before it passes on a refusal, and
+   * before it returns a result that `isUnwritten`, because no write has checked that result at the leader.
    */
   async decide<Result>(
     decide: () => Promise<Result>,
@@ -135,7 +143,7 @@ export class Streams {
   touch({ topic, record, usedAt }: Stream): void {
     const { ttlSeconds } = record
     if (ttlSeconds === undefined || this.#recording.has(topic)) return
-    if (this.now() - usedAt < lifetimeOf(ttlSeconds) / unrecorded) return
+    if (this.now() - usedAt < lifetimeOf(ttlSeconds) / ttlDivisor) return
     this.#recording.add(topic)
     void this.#recordRead(topic).finally(() => this.#recording.delete(topic))
   }
@@ -148,8 +156,8 @@ export class Streams {
     }
   }
 
-  /** Returns the place of a topic's last event. */
-  async lastOf(topic: string): Promise<Place> {
+  /** Returns the position of a topic's last event. */
+  async lastOf(topic: string): Promise<StreamPosition> {
     return (await this.#describe(topic))?.last ?? beginning
   }
 
@@ -178,17 +186,17 @@ function createdIdOf({ first, createdAt }: TopicDescription): bigint {
   return first?.sequence === 1 ? first.id : nanoseconds(createdAt)
 }
 
-/** Returns the place after which a stream's own events begin. */
-export function startOf({ start }: StreamRecord): Place {
-  return (start === undefined ? undefined : placeOfOffset(start)) ?? beginning
+/** Returns the position after which a stream's own events begin. */
+export function startOf({ start }: StreamRecord): StreamPosition {
+  return (start === undefined ? undefined : positionOfOffset(start)) ?? beginning
 }
 
-/** Returns the place of the last event of a stream, which may be inherited. */
-export function tailOf({ record, last }: Stream): Place {
+/** Returns the position of the last event of a stream, which may be inherited. */
+export function tailOf({ record, last }: Stream): StreamPosition {
   const start = startOf(record)
   if (last.id > start.id) return last
   const through = record.inherited?.at(-1)?.through
-  return (through === undefined ? undefined : placeOfOffset(through)) ?? start
+  return (through === undefined ? undefined : positionOfOffset(through)) ?? start
 }
 
 /** Whether a stream that was last used at one time has expired at another. */
@@ -200,8 +208,8 @@ export function isOver(
   if (expiresAt !== undefined) return now >= nanoseconds(new Date(expiresAt))
   if (ttlSeconds === undefined) return false
   const lifetime = lifetimeOf(ttlSeconds)
-  // The last use may have been within the part that is not recorded.
-  return now >= usedAt + lifetime + lifetime / unrecorded
+  // A later read may not have been recorded, so the stream gets that much more time.
+  return now >= usedAt + lifetime + lifetime / ttlDivisor
 }
 
 function lifetimeOf(ttlSeconds: number): bigint {

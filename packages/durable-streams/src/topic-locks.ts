@@ -1,52 +1,52 @@
 /**
- * Lets work on the same topic run together, except work that must see the result of everything
- * before it: that runs alone.
+ * A readers-writer lock for each topic, within one process. `together` takes it shared. `alone` takes it exclusively,
+ * for work that must see the result of everything before it.
  */
-interface Works {
-  /** Ends with the last work that runs alone. */
+interface Lock {
+  /** Settles when the last exclusive work has ended. */
   alone: Promise<unknown>
-  /** The works that may run at the same time, after that one. */
+  /** The shared work that has not ended. */
   readonly together: Set<Promise<unknown>>
-  /** Works that have not ended. */
+  /** How many calls hold the lock or wait for it. */
   count: number
 }
 
 export class TopicLocks {
-  readonly #works = new Map<string, Works>()
+  readonly #locks = new Map<string, Lock>()
 
   together<Result>(topic: string, work: () => Promise<Result>): Promise<Result> {
-    const works = this.#of(topic)
-    const result = works.alone.then(work)
+    const lock = this.#of(topic)
+    const result = lock.alone.then(work)
     const leave = (): void => {
-      works.together.delete(ended)
+      lock.together.delete(ended)
     }
     const ended: Promise<void> = result.then(leave, leave)
-    works.together.add(ended)
-    return this.#counted(topic, works, result)
+    lock.together.add(ended)
+    return this.#counted(topic, lock, result)
   }
 
   alone<Result>(topic: string, work: () => Promise<Result>): Promise<Result> {
-    const works = this.#of(topic)
-    const result = Promise.all([works.alone, ...works.together]).then(work)
-    works.alone = result.catch(() => undefined)
-    return this.#counted(topic, works, result)
+    const lock = this.#of(topic)
+    const result = Promise.all([lock.alone, ...lock.together]).then(work)
+    lock.alone = result.catch(() => undefined)
+    return this.#counted(topic, lock, result)
   }
 
-  #of(topic: string): Works {
-    const known = this.#works.get(topic)
-    if (known !== undefined) return known
-    const works: Works = { alone: Promise.resolve(), together: new Set(), count: 0 }
-    this.#works.set(topic, works)
-    return works
+  #of(topic: string): Lock {
+    const existing = this.#locks.get(topic)
+    if (existing !== undefined) return existing
+    const lock: Lock = { alone: Promise.resolve(), together: new Set(), count: 0 }
+    this.#locks.set(topic, lock)
+    return lock
   }
 
-  async #counted<Result>(topic: string, works: Works, result: Promise<Result>): Promise<Result> {
-    works.count++
+  async #counted<Result>(topic: string, lock: Lock, result: Promise<Result>): Promise<Result> {
+    lock.count++
     try {
       return await result
     } finally {
-      works.count--
-      if (works.count === 0) this.#works.delete(topic)
+      lock.count--
+      if (lock.count === 0) this.#locks.delete(topic)
     }
   }
 }

@@ -1,6 +1,7 @@
 /**
- * What the writers of a stream did last, in a topic of the server. Unlike the marks on messages, these
- * records outlive trims, retention and redactions. Each writer has a tag, and its last record counts.
+ * Stores each producer's last request, and the last `Stream-Seq` of a stream, as records in a topic of the server. The
+ * last message of a request has the same facts as a *mark* in its metadata, but only the records outlive trims,
+ * retention and redactions. Each producer has a tag, as has `Stream-Seq`, and the last record with a tag counts.
  */
 import { type AppendEntry, type LogEvent, isGoetheError } from '@goethe/core'
 import { literally } from '@goethe/core/internal'
@@ -47,7 +48,7 @@ export async function lastWriterRecord(
 ): Promise<WriterRecord | undefined> {
   const options = { match: { tags: [shortNameOf(tag)] }, reverse: true, limit: 1 }
   const [event] = await log.read(literally(writersTopicOf(stream.topic)), options).toArray()
-  return event !== undefined && isOf(stream, event) ? event.json<WriterRecord>() : undefined
+  return event !== undefined && belongsTo(stream, event) ? event.json<WriterRecord>() : undefined
 }
 
 /** Removes outdated records up to a sequence, after it has moved those that count to the end. */
@@ -67,7 +68,7 @@ export async function compactWriterRecords(
     count++
   }
   const moved = [...latest]
-    .filter(([, event]) => event.sequence < before && isOf(stream, event))
+    .filter(([, event]) => event.sequence < before && belongsTo(stream, event))
     .map(([tag, { payload }]) => ({ payload, tags: [tag] }))
   if (moved.length * 2 > count) return
   for (let at = 0; at < moved.length; at += movedPerAppend) {
@@ -88,14 +89,14 @@ export async function dropWriterRecords(
 ): Promise<void> {
   const last = await log.seek(literally(topic), 'end')
   if (last === undefined || last.redacted !== undefined) return
-  if (isOf(await streams.load(last.json<WriterRecord>().topic), last)) return
+  if (belongsTo(await streams.load(last.json<WriterRecord>().topic), last)) return
   await log.deleteTopic(topic, { lastId: last.id }).catch((error: unknown) => {
     if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) throw error
   })
 }
 
 /** False for a record of a deleted stream or topic that had the same name. */
-function isOf({ record, createdId }: Stream, event: LogEvent): boolean {
+function belongsTo({ record, createdId }: Stream, event: LogEvent): boolean {
   if (createdId === undefined || event.id < createdId || event.redacted !== undefined) return false
   return BigInt(event.json<WriterRecord>().after) >= startOf(record).id
 }

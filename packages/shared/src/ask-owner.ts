@@ -10,7 +10,7 @@ export async function askOwner<Answer>(
   const { connectLocal } = await import('@goethe/client/local')
   let hasTried = false
   const locate = async (): Promise<string> => {
-    // A name never leads to a later owner, so a second attempt would be in vain.
+    // Each owner has its own socket name, so a second attempt could not reach a later owner.
     if (hasTried) throw new GoetheError('GOETHE_INVALID_STORE', 'The owner has just ended')
     hasTried = true
     return path
@@ -19,7 +19,7 @@ export async function askOwner<Answer>(
   try {
     return await ask(client)
   } catch (cause) {
-    // The caller tries the next owner.
+    // An error without a code makes the caller try the next owner, instead of giving up.
     throw new Error((cause as Error).message, { cause })
   } finally {
     await client.close()

@@ -6,6 +6,7 @@ import type { Clock } from '@goethe/core'
 import { isPromise } from '@goethe/core/internal'
 
 export class KeepAlive {
+  /** It never fires. It keeps the process alive while it is referenced, which is while `#waiting` is above 0. */
   readonly #timer = setInterval(() => undefined, 2 ** 30).unref()
   #waiting = 0
   readonly #resolved = <Value>(value: Value): Value => {
@@ -23,6 +24,7 @@ export class KeepAlive {
     this.#ended = (error) => this.#rejected(explain(error))
   }
 
+  /** Keeps the process alive until the promise settles. */
   until<Value>(promise: Promise<Value>, rejected = this.#rejected): Promise<Value> {
     if (this.#waiting++ === 0) this.#timer.ref()
     return promise.then(this.#resolved, rejected)

@@ -13,7 +13,7 @@ import { type SocketPaths, newSocketName, publishSocket, socketNames } from './s
 import { warn } from './warn.js'
 import { ProvenTokens, removeIfAllowed } from './write-proofs.js'
 
-/** How long a closing owner waits for other processes to take their answers. */
+/** How long a closing owner waits for other processes to receive their responses. */
 const answersMs = 2000
 
 /** How an HTTP/2 connection begins (RFC 9113, 3.4). */
@@ -23,13 +23,17 @@ export class Owner {
   readonly log: EventLog
   readonly socketName = newSocketName()
   readonly #lock: SharingLock
-  /** Reaches the directory, wherever it is now. The socket and the proofs have names that no other log has. */
+  /**
+   * A path that leads to the directory even after it was moved. The names of the socket and of the proof files are
+   * random, so they cannot clash with those of another log.
+   */
   readonly #address: string
   readonly #served: Omit<SocketServerOptions, 'admits'>
   readonly #listener = createServer((socket) => this.#accept(socket)).unref()
-  /** Other processes keep a connection on which they send no request. Its end tells them to take over. */
-  readonly #silent = new Set<Socket>()
-  readonly #speaking = new Set<Socket>()
+  /** The connections that have sent no request. Each other process keeps one, whose end tells it to take over. */
+  readonly #idleSockets = new Set<Socket>()
+  /** The connections that carry gRPC or HTTP requests. */
+  readonly #requestSockets = new Set<Socket>()
   readonly #reports: PointReports
   #tokens: ProvenTokens | undefined
   #server: Promise<SocketServer> | undefined
@@ -67,7 +71,7 @@ export class Owner {
     try {
       const checked = checkSharedOptions(options)
       const clock = inBackground(checked.clock)
-      const isAlone = (): boolean => owner === undefined || owner.#silent.size === 0
+      const isAlone = (): boolean => owner === undefined || owner.#idleSockets.size === 0
       const holdScheduled = isTool ? isAlone : options.holdScheduled
       pinned.check()
       const log = await openLog(directory, { ...ofStore, clock, holdScheduled })
@@ -116,11 +120,15 @@ export class Owner {
     this.#listener.on('error', () => undefined)
   }
 
+  /** The first bytes tell what a connection is for: reports of the log's point, gRPC, or else HTTP/1. */
   #accept(socket: Socket): void {
     socket.unref()
     socket.on('error', () => undefined)
-    socket.once('close', () => this.#silent.delete(socket) || this.#speaking.delete(socket))
-    this.#silent.add(socket)
+    socket.once(
+      'close',
+      () => this.#idleSockets.delete(socket) || this.#requestSockets.delete(socket),
+    )
+    this.#idleSockets.add(socket)
     let first = Buffer.alloc(0)
     const onReadable = (): void => {
       first = Buffer.concat([first, (socket.read() as Buffer | null) ?? Buffer.alloc(0)])
@@ -129,8 +137,8 @@ export class Owner {
       socket.off('readable', onReadable)
       if (start === greeting) return this.#reports.add(socket.resume())
       socket.unshift(first)
-      this.#silent.delete(socket)
-      this.#speaking.add(socket)
+      this.#idleSockets.delete(socket)
+      this.#requestSockets.add(socket)
       this.#serve(socket, start === preface).catch((error: unknown) => {
         socket.destroy()
         const message = `Other processes cannot use the log in ${this.#served.directory}: ${(error as Error).message}`
@@ -158,11 +166,11 @@ export class Owner {
     this.#listener.close()
     removeIfAllowed(join(this.#address, this.socketName))
     void this.#reports.report().then(() => {
-      for (const socket of this.#silent) socket.destroy()
+      for (const socket of this.#idleSockets) socket.destroy()
     })
     const stopped = this.#server?.then((server) => server.stop(answersMs)).catch(() => undefined)
     const cutOff = (): void => {
-      for (const socket of this.#speaking) socket.destroy()
+      for (const socket of this.#requestSockets) socket.destroy()
     }
     // The server waits for the end of each connection, which a stopped process never sends.
     const cancel = this.#served.clock.setTimer(cutOff, answersMs)

@@ -1,6 +1,10 @@
 /**
- * The part of one process in a shared directory. It either owns the directory or watches the owner. When
- * the owner goes, all others try to take its lock, and those that fail watch the winner.
+ * One process's role in a shared directory. It either owns the directory or watches the owner, through a connection to
+ * the owner's socket. When the owner goes, all others try to take its lock, and those that fail watch the winner.
+ *
+ * A process *verifies* each owner before it sends calls there. It writes a proof file, which shows the owner that this
+ * process may write the directory. And it checks that the owner has the same log, with all the history that this
+ * process has seen.
  */
 import { EventEmitter, once } from 'node:events'
 import { accessSync, constants } from 'node:fs'
@@ -33,8 +37,8 @@ const troubleMs = 1000
 /** How long `locate` waits for an owner. */
 const locateMs = 1000
 
-/** How the readers of a log end when it loses its directory. */
-const ofLostLog: ReadonlySet<string> = new Set([
+/** The codes with which the readers of a log end when it loses its directory. */
+const lostLogCodes: ReadonlySet<string> = new Set([
   'GOETHE_CLOSED',
   'GOETHE_READ_FAILED',
   'GOETHE_UNAVAILABLE',
@@ -42,14 +46,16 @@ const ofLostLog: ReadonlySet<string> = new Set([
 ])
 
 /** How long `join` waits. */
-export interface Patience {
-  /** For a holder that does not share. It may be a short command, or an owner that is just dying. */
+export interface JoinTimeouts {
+  /**
+   * For a process that has the log open without sharing it. It may be a short command, or an owner that is just dying.
+   */
   readonly lockedMs: number
   /** For an owner that does not listen. It may be recovering from a crash, or rebuilding its index. */
   readonly silentMs: number
 }
 
-const usualPatience: Patience = { lockedMs: 2000, silentMs: 60_000 }
+const defaultTimeouts: JoinTimeouts = { lockedMs: 2000, silentMs: 60_000 }
 
 /** What tells the log of an owner from another one. */
 interface LogIdentity {
@@ -69,7 +75,9 @@ export class Participant {
   beforeStepDown: (() => Promise<unknown>) | undefined
   readonly seen = new SeenHistory()
   readonly handlers = new RunningHandlers()
+  /** Notices if the path leads to another directory than at the start. */
   readonly #pinned: PinnedDirectory
+  /** Notices if the log's files are removed or replaced while this process has them open. */
   readonly #lost: LostFiles
   /** True if the last owner has lost its files. Only that process can tell when they are back. */
   #hasOwnerLost = false
@@ -79,19 +87,20 @@ export class Participant {
   #watch: Socket | undefined
   /** The socket of the present owner, if there is one. */
   #socketName: string | undefined
-  /** The last socket whose owner has got the proof of this process, and has shown the right log. */
-  #metAt: string | undefined
-  /** The check of an owner that runs now. */
-  #meeting: { socketName: string; done: Promise<void> } | undefined
-  /** The last point that an owner has reported. It counts once that owner has shown the right log. */
-  #heard: { socketName: string; point: string } | undefined
+  /** The socket of the last owner that this process has verified. */
+  #verifiedSocket: string | undefined
+  /** The verification that is in flight. */
+  #verification: { socketName: string; done: Promise<void> } | undefined
+  /** The last point that an owner has reported. It counts once that owner is verified. */
+  #reported: { socketName: string; point: string } | undefined
   /** The log that this process has joined. */
   #identity: LogIdentity | undefined
   /** Why this process does not go on with the log that it has found last. */
   #refusal: GoetheError | undefined
+  /** Why there is no owner, for error messages. */
   #trouble = 'no process has taken it over yet'
-  /** The latest step of a change of the owner. */
-  #step: Promise<unknown> | undefined
+  /** The latest attempt to take over or to step down. `close` waits for it. */
+  #ownerChange: Promise<unknown> | undefined
   #isClosed = false
 
   private constructor(pinned: PinnedDirectory, options: SharedLogOptions) {
@@ -106,14 +115,14 @@ export class Participant {
   static async join(
     directory: string,
     options: SharedLogOptions,
-    patience = usualPatience,
+    timeouts = defaultTimeouts,
   ): Promise<Participant> {
     checkSharedOptions(options)
     checkWritable(directory)
     const pinned = await pinForSharing(directory, { create: options.create ?? true })
     const participant = new Participant(pinned, options)
     try {
-      await participant.#join(patience)
+      await participant.#join(timeouts)
     } catch (error) {
       await participant.close()
       throw error
@@ -129,8 +138,8 @@ export class Participant {
   }
 
   /**
-   * Notes the log of the first owner. Throws GOETHE_INVALID_STORE if a later one has another log or history. No
-   * call of this process reaches an owner that has not passed here.
+   * Notes the log of the first owner. Throws GOETHE_INVALID_STORE if a later one has another log or history. No call of
+   * this process reaches an owner that has not passed this check.
    */
   accept(found: LogIdentity): void {
     const { logId } = (this.#identity ??= found)
@@ -160,7 +169,7 @@ export class Participant {
     const name = this.#socketName
     if (name === undefined && this.#waitsForFiles) throw otherFiles(this.directory)
     if (name === undefined) throw this.#refusal ?? new Error(this.#trouble)
-    await this.#meet(name)
+    await this.#verify(name)
     return this.#paths.pathOf(name)
   }
 
@@ -170,9 +179,9 @@ export class Participant {
     this.#socketName = undefined
     this.#changes.emit('owner')
     try {
-      if (this.#owner === undefined) await this.#step?.catch(() => undefined)
+      if (this.#owner === undefined) await this.#ownerChange?.catch(() => undefined)
       this.#watch?.destroy()
-      // The store looks at its files at once, and tells `LostFiles`.
+      // This makes the store check its files at once, so that `#lost` knows whether they are still there.
       this.#owner?.log.confirm().catch(() => undefined)
       if (this.#owner !== undefined) this.#reportLoss(this.#owner)
       await this.#owner?.close()
@@ -185,7 +194,7 @@ export class Participant {
 
   /** Gives a failure of this process's own log the code that the other processes get for a replaced directory. */
   explain(error: unknown): unknown {
-    if (this.#isClosed || !isGoetheError(error) || !ofLostLog.has(error.code)) return error
+    if (this.#isClosed || !isGoetheError(error) || !lostLogCodes.has(error.code)) return error
     try {
       this.#checkDirectory()
       return error
@@ -194,7 +203,10 @@ export class Participant {
     }
   }
 
-  /** An opening would change the files that it finds, so this process does not take over. */
+  /**
+   * True while the log's files are missing or replaced. Opening the log would change the files that it finds, so this
+   * process does not take over.
+   */
   get #waitsForFiles(): boolean {
     return this.#hasOwnerLost || this.#lost.areAway
   }
@@ -207,28 +219,28 @@ export class Participant {
     }
   }
 
-  /** Checks an owner once, however many callers wait for it. */
-  async #meet(socketName: string): Promise<void> {
-    if (this.#metAt === socketName) return
-    if (this.#meeting?.socketName !== socketName)
-      this.#meeting = { socketName, done: this.#checkOwner(socketName) }
-    const meeting = this.#meeting
+  /** Verifies an owner once, however many callers wait for it. */
+  async #verify(socketName: string): Promise<void> {
+    if (this.#verifiedSocket === socketName) return
+    if (this.#verification?.socketName !== socketName)
+      this.#verification = { socketName, done: this.#checkOwner(socketName) }
+    const verification = this.#verification
     try {
-      await meeting.done
+      await verification.done
       // The late answer of a former owner must not displace the present one.
-      if (this.#meeting !== meeting) return
-      this.#metAt = socketName
-      this.#keepHeard()
+      if (this.#verification !== verification) return
+      this.#verifiedSocket = socketName
+      this.#acceptReportedPoint()
     } finally {
-      if (this.#meeting === meeting) this.#meeting = undefined
+      if (this.#verification === verification) this.#verification = undefined
     }
   }
 
-  /** The points of an owner count only after a meeting, and an idle process makes no call that leads to one. */
-  async #meetUnasked(socketName: string): Promise<void> {
+  /** The points of an owner count only once it is verified, and an idle process makes no call that would verify it. */
+  async #verifyInBackground(socketName: string): Promise<void> {
     while (this.#socketName === socketName) {
       try {
-        return await this.#meet(socketName)
+        return await this.#verify(socketName)
       } catch (error) {
         // The next call reports the reason.
         if (error === this.#refusal) return
@@ -251,16 +263,17 @@ export class Participant {
     this.accept(identity)
   }
 
-  #keepHeard(): void {
-    if (this.#heard?.socketName === this.#metAt) this.seen.point = this.#heard?.point
+  #acceptReportedPoint(): void {
+    if (this.#reported?.socketName === this.#verifiedSocket) this.seen.point = this.#reported?.point
   }
 
-  async #join({ lockedMs, silentMs }: Patience): Promise<void> {
+  async #join({ lockedMs, silentMs }: JoinTimeouts): Promise<void> {
     const beganMs = performance.now()
     let lockedSinceMs: number | undefined
     for (; ; await sleep(attemptMs)) {
       try {
-        // Root first waits for the service, which may be changing its owner just now.
+        // A process of root would create files that the directory's user cannot open. So it first waits for a process
+        // of that user, which may be taking over just now.
         const { isTool = false } = this.options
         const refusal = otherUserError(this.directory, { evenIfEmpty: isTool })
         const waits = isShared(this.directory) && performance.now() - beganMs < lockedMs
@@ -291,7 +304,7 @@ export class Participant {
         const refusal = otherUserError(this.directory, { evenIfEmpty: false })
         const mayOwn = refusal === undefined && !this.#waitsForFiles
         if (mayOwn) this.#lost.forget()
-        if (await (this.#step = this.#attempt(mayOwn))) return
+        if (await (this.#ownerChange = this.#attempt(mayOwn))) return
         if (refusal !== undefined) this.#trouble = refusal.message
         delayMs = mayOwn ? attemptMs : 5 * attemptMs
       } catch (error) {
@@ -322,11 +335,11 @@ export class Participant {
       throw error
     }
     if (owner === undefined) return this.#watchOwner()
-    this.#own(owner)
+    this.#becomeOwner(owner)
     return true
   }
 
-  #own(owner: Owner): void {
+  #becomeOwner(owner: Owner): void {
     this.#owner = owner
     shareHandlers(owner.log, this.handlers)
     let hasFailed = false
@@ -334,9 +347,9 @@ export class Participant {
       if (hasFailed || this.#isClosed) return
       warn(`The log in ${this.directory} reports: ${error.message}`)
       hasFailed = error.code === 'GOETHE_WRITE_FAILED'
-      if (hasFailed) this.#step = this.#stepDown(owner, error)
+      if (hasFailed) this.#ownerChange = this.#stepDown(owner, error)
     })
-    this.#found(owner.socketName)
+    this.#setOwnerSocket(owner.socketName)
   }
 
   /** After a failed write, a log takes no other until it is opened again. */
@@ -370,21 +383,21 @@ export class Participant {
       socket.on('error', () => undefined)
       listenForPoints(socket, {
         onPoint: (point) => {
-          this.#heard = { socketName: name, point }
-          this.#keepHeard()
+          this.#reported = { socketName: name, point }
+          this.#acceptReportedPoint()
         },
         onLoss: () => (this.#hasOwnerLost = true),
       })
       socket.once('close', () => void this.#replaceOwner(0))
-      this.#found(name)
-      // The opening of the log meets the first owner.
-      if (this.#identity !== undefined) void this.#meetUnasked(name)
+      this.#setOwnerSocket(name)
+      // The first owner is verified while the shared log opens.
+      if (this.#identity !== undefined) void this.#verifyInBackground(name)
       return true
     }
     return false
   }
 
-  #found(socketName: string): void {
+  #setOwnerSocket(socketName: string): void {
     if (this.#isClosed) return
     this.#socketName = socketName
     this.#hasOwnerLost = false

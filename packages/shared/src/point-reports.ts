@@ -1,4 +1,7 @@
-/** Tells the processes that watch the owner how far the log has come, so that they can check the next owner. */
+/**
+ * Tells the processes that watch the owner the point of the log's history, so that they can check that the next owner
+ * has lost nothing. Each report is one line on the connection that watches the owner.
+ */
 import type { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
 import type { EventLog } from '@goethe/core'
@@ -27,7 +30,7 @@ export function listenForPoints(socket: Socket, listener: PointListener): void {
 
 export class PointReports {
   readonly #log: EventLog
-  /** What each listener has heard last. */
+  /** The last point that was sent on each connection. */
   readonly #listeners = new Map<Socket, string | undefined>()
   #timer: NodeJS.Timeout | undefined
 
@@ -46,9 +49,9 @@ export class PointReports {
   /** Sends the point at which the log stands at the call. */
   async report(): Promise<void> {
     const { point } = (await this.#log.history().catch(() => undefined)) ?? {}
-    for (const [socket, heard] of this.#listeners) {
+    for (const [socket, sent] of this.#listeners) {
       // A frozen process reads nothing, and needs only the latest point.
-      if (point === undefined || point === heard || socket.writableLength > 0) continue
+      if (point === undefined || point === sent || socket.writableLength > 0) continue
       socket.write(`${point}\n`)
       this.#listeners.set(socket, point)
     }

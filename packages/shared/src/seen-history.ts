@@ -14,6 +14,7 @@ export class SeenHistory {
     return result
   }
 
+  /** Whether the log lacks something that this process has seen. */
   async isLackedBy(log: Pick<EventLogApi, 'history'>): Promise<boolean> {
     for (const includes of [this.point, pointOfId(this.#lastId)])
       if ((await log.history({ includes })).includes === false) return true

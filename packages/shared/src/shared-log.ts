@@ -80,7 +80,7 @@ export class ForwardingLog implements SharedLog {
   static async open(participant: Participant): Promise<ForwardingLog> {
     const log = new ForwardingLog(participant)
     try {
-      log.#id = participant.owner?.log.id ?? (await log.#meetOwner('first'))
+      log.#id = participant.owner?.log.id ?? (await log.#compareOptions('first'))
     } catch (error) {
       await log.close()
       throw error
@@ -144,13 +144,13 @@ export class ForwardingLog implements SharedLog {
       locate: () => participant.locate(),
     }
     const client = connectLocal(server, participant.token)
-    client.on('reconnect', () => void this.#meetOwner('later').catch(() => undefined))
+    client.on('reconnect', () => void this.#compareOptions('later').catch(() => undefined))
     if (this.#closing !== undefined) void client.close()
     return (this.#client = client)
   }
 
   /** Compares the options of the owner with those of this process. Resolves with the id of the log. */
-  async #meetOwner(which: 'first' | 'later'): Promise<string> {
+  async #compareOptions(which: 'first' | 'later'): Promise<string> {
     const status = await (this.#client ?? (await this.#connect())).status()
     const { directory } = this.#participant
     this.#participant.options = inheritedOptions(this.#options, status)

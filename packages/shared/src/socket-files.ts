@@ -63,7 +63,10 @@ function changeOwner(path: string, uid: number, gid: number): boolean {
   }
 }
 
-/** Gives the sockets of a directory paths that are short enough. On Linux, its address is that already. */
+/**
+ * Gives the sockets of a directory paths that are short enough. If the directory's path is too long, it uses a link in
+ * /tmp. On Linux, callers pass a path in /proc, which is always short.
+ */
 export class SocketPaths {
   readonly #directory: string
   #shortcut: { readonly path: string; remove(): void } | undefined

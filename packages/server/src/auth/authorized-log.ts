@@ -1,3 +1,7 @@
+/**
+ * Authorization: each method of the log checks the caller's grants before it runs, and lists and descriptions leave out
+ * what the caller may not see. A grant gives permissions (`Right`) on a topic or a prefix.
+ */
 import {
   type AppendAllOptions,
   type AppendConditions,
@@ -173,7 +177,8 @@ class AuthorizedLog implements ServedLog {
     this.#check('append', topic)
     const key = checkRunScheduled(topic, position)
     const [event] = await this.#log.scheduled(topic, { key, consistency: 'linearizable' })
-    // The topics of `unless` never change at a position. But an event could reach this position after the check.
+    // A scheduled event keeps the topics of its `unless` as long as it keeps its position, so the check stays valid. If
+    // no event is at this position now, one could get there after the check, so the call must not reach the log.
     if (event?.position !== position) return 'gone'
     if (this.#appendRefusal(topic, { unless: event.unless })) {
       throw new GoetheError(
@@ -221,7 +226,7 @@ class AuthorizedLog implements ServedLog {
     const deadLetter = options?.deadLetter
     // The server appends events there in the name of the caller. The default topic belongs to the consumed ones.
     if (deadLetter !== undefined) this.#check('append', deadLetter)
-    // Otherwise a caller could use up the places of another team, or tighten its limit.
+    // Otherwise a caller could use up the slots of another team, or tighten its limit.
     if (options?.limit !== undefined) this.#check('consume', options.limit.name)
     return this.#log.consumer(topics, consumer, options)
   }
@@ -263,7 +268,7 @@ class AuthorizedLog implements ServedLog {
     report: ProjectionReport | null,
     options?: ReportOptions,
   ): Promise<void> {
-    this.#checkWork(checkReadTopics(topics))
+    this.#checkSeesConsumers(checkReadTopics(topics))
     return this.#log.reportProjection(topics, name, report, options)
   }
 
@@ -274,7 +279,7 @@ class AuthorizedLog implements ServedLog {
       seesWork(this.#grants, checkCursorTopics(name).selector)
     if (topic === undefined)
       return cursorsWithin(this.#log, patterns, { ...options, among }, isVisible)
-    this.#checkWork(checkCursorTopics(topic).selector)
+    this.#checkSeesConsumers(checkCursorTopics(topic).selector)
     // The name of a cursor over several topics tells of all of them.
     return this.#log.cursors({ topic, ...options, among })
   }
@@ -282,7 +287,7 @@ class AuthorizedLog implements ServedLog {
   /** A preview tells of events, and of the consumer that holds them. */
   async previewRemoval(topic: string, removal: Removal): Promise<RemovalPreview> {
     this.#check('read', topic)
-    this.#checkWork({ type: 'topic', topic })
+    this.#checkSeesConsumers({ type: 'topic', topic })
     return this.#withVisibleHolder(topic, await this.#log.previewRemoval(topic, removal))
   }
 
@@ -341,7 +346,7 @@ class AuthorizedLog implements ServedLog {
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription> {
     const { selector } = checkCursorTopics(topics)
-    this.#checkWork(selector)
+    this.#checkSeesConsumers(selector)
     return visibleConsumer(
       this.#grants,
       selector,
@@ -370,7 +375,7 @@ class AuthorizedLog implements ServedLog {
 
   /** Administrators may do this too, because a hold stops their trims. */
   async setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
-    this.#checkWork(checkCursorTopics(topics).selector)
+    this.#checkSeesConsumers(checkCursorTopics(topics).selector)
     return this.#log.setHold(topics, consumer, hold)
   }
 
@@ -381,7 +386,8 @@ class AuthorizedLog implements ServedLog {
       await checkErasedLetters(this.#log, this.#grants, selector.prefix)
     const report = options?.onWarning
     if (typeof report !== 'function') return this.#log.redact(topics, options)
-    // The log, or the leader of a cluster, names all journals. So this looks again for those that the caller may see.
+    // The warning about workflow runs that remain after a redaction names all their journals. So this drops it, and
+    // builds it again from the journals that the caller may see.
     let hasRuns = false
     const onWarning = (text: string): void => {
       if (isOfRemainingRuns(text)) hasRuns = true
@@ -459,8 +465,9 @@ class AuthorizedLog implements ServedLog {
   }
 
   /**
-   * The outcome of an append with `unless` tells whether such events exist, so it requires the right
-   * to read them. The log's own records have effects in other topics.
+   * The outcome of an append with `unless` tells whether such events exist, so it requires the right to read them.
+   * `keepRecords` imports the log's own records, such as dead letters, which have effects in other topics, so it
+   * requires `admin` on all.
    */
   #appendRefusal(topic: string, conditions?: AppendConditions): GoetheError | undefined {
     const refusal = this.#refusal('append', topic) ?? this.#scheduleRefusal(topic, conditions)
@@ -501,7 +508,10 @@ class AuthorizedLog implements ServedLog {
     return allowsAll(this.#grants, right, prefix) ? undefined : forbidden(right, `${prefix}*`)
   }
 
-  #checkWork(topics: CheckedTopics): void {
+  /**
+   * Throws unless the caller may see the consumers and projections of these topics, which needs `consume` or `admin`.
+   */
+  #checkSeesConsumers(topics: CheckedTopics): void {
     if (!seesWork(this.#grants, topics)) this.#checkSelector('consume', topics)
   }
 

@@ -1,4 +1,7 @@
-/** A redaction of `jobs/*` must miss nothing, so it covers `jobs/dead-letters`. But that topic has the permissions of `jobs`. */
+/**
+ * Checks the permission to redact a prefix that covers a dead-letter topic. A redaction of `jobs/*` must miss nothing,
+ * so it covers `jobs/dead-letters`. But that topic has the permissions of `jobs`, which a grant on `jobs/*` lacks.
+ */
 import { GoetheError } from '@goethe/core'
 import { originOf } from '@goethe/core/internal'
 import { allows, forbiddenLetters } from '../grants.js'
@@ -6,8 +9,8 @@ import type { Grant } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
 
 /**
- * Rejects if that topic has anything but dead letters of the caller's own topics. The outcome does not depend on the
- * redaction's query, because it would then tell of the events.
+ * Rejects if the prefix covers such a topic, and that has anything but dead letters of the caller's own topics. The
+ * outcome does not depend on the redaction's query, because it would then tell of the events.
  */
 export async function checkErasedLetters(
   log: ServedLog,
@@ -16,7 +19,7 @@ export async function checkErasedLetters(
 ): Promise<void> {
   const letters = forbiddenLetters(grants, 'admin', prefix)
   if (letters === undefined) return
-  // The redaction cannot touch a letter that is trimmed meanwhile.
+  // The redaction cannot touch a dead letter that is trimmed meanwhile.
   const options = {
     deadLetters: true,
     expired: true,

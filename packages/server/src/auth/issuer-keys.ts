@@ -17,7 +17,7 @@ const answerTimeoutMs = 5_000
 export const keysMsMax = 10 * 60_000
 
 /** How often the server asks the issuer per minute. */
-const questionsPerMinute = 10
+const fetchesPerMinute = 10
 
 /** How long the server waits before it asks again for a key that the issuer lacked. */
 const missingMs = 10_000
@@ -28,14 +28,14 @@ const missingMax = 1_000
 export class IssuerKeys {
   readonly #clock: Clock
   readonly #keySet: ReturnType<typeof createRemoteJWKSet>
-  readonly #questions: RateLimit
+  readonly #fetchLimit: RateLimit
   readonly #missing = new BoundedCache<true>(missingMax)
   #fetchedAtMs = -Infinity
   #fetching: Promise<void> | undefined
 
   constructor(url: string, clock: Clock) {
     this.#clock = clock
-    this.#questions = new RateLimit({ count: questionsPerMinute, intervalMs: 60_000, clock })
+    this.#fetchLimit = new RateLimit({ count: fetchesPerMinute, intervalMs: 60_000, clock })
     // This class decides when to fetch, not `jose`.
     this.#keySet = createRemoteJWKSet(new URL(url), {
       timeoutDuration: answerTimeoutMs,
@@ -70,7 +70,7 @@ export class IssuerKeys {
 
   #fetch(): Promise<void> {
     if (this.#fetching !== undefined) return this.#fetching
-    const retryDelayMs = this.#questions.take('')
+    const retryDelayMs = this.#fetchLimit.take('')
     if (retryDelayMs > 0) return Promise.reject(askedTooOften(retryDelayMs))
     const fetched = this.#keySet.reload().then(() => {
       this.#fetchedAtMs = this.#nowMs()

@@ -1,6 +1,7 @@
 /**
- * Refuses the changes of a journal's or a projection's cursor that its manager forbids. Workers and projections use the
- * same calls as operators, so this lets through what they send themselves, and that costs no lookup.
+ * Protects *managed* cursors, which belong to the workers of a workflow journal or to a projection. It refuses the
+ * moves, pauses, deletions and releases of holds that would break them. Workers and projections use the same calls as
+ * operators, so the guard recognizes the changes that they send themselves, and lets those through without a lookup.
  */
 import type { CursorStart, ReadTopics } from '@goethe/core'
 import {

@@ -1,4 +1,7 @@
-/** Keeps callers from changing the topics in which the server has its own records. */
+/**
+ * Keeps callers from changing the topics in which the server has its own records, which are the state of Durable
+ * Streams.
+ */
 import { type AppendConditions, GoetheError, type ReadTopics } from '@goethe/core'
 import { checkCursorTopics, isOwnTopic, ownTopicPrefix, retentionsOf } from '@goethe/core/internal'
 import { isStreamRecord } from '@goethe/durable-streams'
@@ -35,7 +38,8 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
     setHold: async (topics, consumer, hold) => log.setHold(noneOwn(topics), consumer, hold),
     async setRetention(topic, retention) {
       await log.setRetention(retention === null ? topic : notOwn(topic), retention)
-      // A caller has set it, so it must not stop the commands of the program that serves the log.
+      // A caller has set it, so `decide` in the program that serves the log must not take it for that program's own
+      // retention, and refuse the topic.
       retentionsOf(log)?.note(topic, null)
     },
     async deleteTopic(topic, options) {

@@ -47,7 +47,9 @@ export function visibleProjections(
   })
 }
 
-/** The same holds for the errors of a consumer, and for the values of its tags. */
+/**
+ * The errors of a consumer and the values of its tags may quote events, so they are only for those who may read them.
+ */
 export function visibleConsumer(
   grants: readonly Grant[],
   topics: CheckedTopics,

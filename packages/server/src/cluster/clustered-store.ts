@@ -88,14 +88,14 @@ export class ClusteredStore implements LogStore {
     const erasure = new ClusterErasure({
       endsSoon,
       member: () => this.#member,
-      log: () => this.#open(),
+      log: () => this.#currentLog(),
       isClosed: () => this.#memberLog.isClosed,
     })
     const logOptions: ReopenableLogOptions = {
       id: () => this.#memberLog.current?.id ?? '',
-      current: () => this.#open(),
+      current: () => this.#currentLog(),
       refusal: () => this.#refusal(),
-      appendRefusal: () => this.#refusal() ?? this.#roomRefusal(),
+      appendRefusal: () => this.#refusal() ?? this.#diskSpaceRefusal(),
       waitForErasure: (waitOptions) => erasure.wait(waitOptions),
       close: () => this.close(0),
     }
@@ -196,7 +196,7 @@ export class ClusteredStore implements LogStore {
     const isAlone =
       replica?.role !== 'leader' || replica.inSync.length < 2 || replica.namedLeader !== undefined
     if (isAlone || deadlineMs === 0) return
-    // If the whole cluster stops, the next leader has no time for that.
+    // If the whole cluster stops, the next leader has no time to upload the rest to the bucket.
     if (this.#options.bucket !== undefined) await this.#memberLog.flushBucket()
     try {
       await this.cluster.handOver(replica.epoch, {
@@ -230,7 +230,7 @@ export class ClusteredStore implements LogStore {
     if (onCommit !== undefined) log.on('commit', onCommit)
   }
 
-  #open(): EventLog {
+  #currentLog(): EventLog {
     if (this.#memberLog.current !== undefined) return this.#memberLog.current
     if (this.#memberLog.isClosed) throw new GoetheError('GOETHE_CLOSED', 'The log is closed')
     throw this.#refusals.unavailable(this.#memberLog.restoreReason ?? 'The log is being opened')
@@ -254,7 +254,7 @@ export class ClusteredStore implements LogStore {
    * Returns why this member has no disk space for appends. If another member has space, that one
    * will soon lead, so clients can retry.
    */
-  #roomRefusal(): GoetheError | undefined {
+  #diskSpaceRefusal(): GoetheError | undefined {
     const refusal = this.#options.guard.refusal()
     const status = this.#member?.status
     if (refusal === undefined || status === undefined || !isRoomElsewhere(status)) return refusal

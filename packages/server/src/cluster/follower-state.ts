@@ -26,11 +26,12 @@ export function followerState(replica: Replica, leaderAddress: string | undefine
   const isInSync = inSync.some((store) => store.storeId === storeId)
   // With a problem, such as a missing record, a member can continue with the leader that it hears,
   // but cannot follow a new one.
-  const isWell = isInSync && (problem === undefined || hearsLeader)
+  const canFollow = isInSync && (problem === undefined || hearsLeader)
   // Reads work without a leader, too.
-  const isIntroduced = !hearsLeader || leaderAddress !== undefined
-  if (isWell && caughtUp && isIntroduced) return { type: 'following', leader, ...trouble }
-  if (!isWell) return { type: 'catching-up', reason: problem ?? 'This member is not in sync yet' }
+  const knowsLeaderAddress = !hearsLeader || leaderAddress !== undefined
+  if (canFollow && caughtUp && knowsLeaderAddress) return { type: 'following', leader, ...trouble }
+  if (!canFollow)
+    return { type: 'catching-up', reason: problem ?? 'This member is not in sync yet' }
   if (caughtUp) {
     const reason = `This member is in sync, but does not know the address of ${leader} yet`
     return { type: 'catching-up', reason }

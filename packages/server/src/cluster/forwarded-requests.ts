@@ -48,7 +48,7 @@ interface Call {
   readonly signal: AbortSignal
 }
 
-type Work = (call: Call, request: Uint8Array, bytesMax: number) => Promise<Uint8Array>
+type Handler = (call: Call, request: Uint8Array, bytesMax: number) => Promise<Uint8Array>
 
 export class ForwardedRequests {
   readonly #options: ForwardedRequestsOptions
@@ -61,27 +61,27 @@ export class ForwardedRequests {
   async answer(bytes: Uint8Array, signal: AbortSignal): Promise<Uint8Array> {
     const { logger, appliedLsn } = this.#options
     try {
-      const outcome = await this.#carryOut(decodeRequest(bytes), signal)
+      const outcome = await this.#execute(decodeRequest(bytes), signal)
       return encodeAnswer({ appliedLsn: appliedLsn(), outcome })
     } catch (error) {
       const outcome = goetheError(error)
       if (outcome.code === 'GOETHE_INTERNAL') {
         logger.error({ error }, 'A request of another member failed because of a bug in Goethe')
       }
-      // The conflicting write came first. With this entry, the other member can wait until its
-      // callers can read that write.
+      // The conflicting write came first. With this position in the replicated journal, the other member can wait until
+      // its callers can read that write.
       const seen = outcome.code === 'GOETHE_CONFLICT' ? appliedLsn() : 0
       return encodeAnswer({ appliedLsn: seen, outcome })
     }
   }
 
   /** Executes a request in a span that is a child of the forwarding member's span. */
-  async #carryOut(
+  async #execute(
     { path, headers, request }: ForwardedRequest,
     signal: AbortSignal,
   ): Promise<Uint8Array> {
     const { log, erasure, admission, tracing } = this.#options
-    const work = works.get(path)
+    const work = handlers.get(path)
     if (work === undefined) throw unknown(path)
     const span = tracing.begin(path.slice(1), (name) => headers[name], {
       'rpc.system': 'goethe_cluster',
@@ -100,23 +100,23 @@ export class ForwardedRequests {
   }
 }
 
-const works = new Map<string, Work>([
-  carried(methods.append, (call, part) => append(call, asChecked(part))),
-  carried(appendAllMethod, (call, parts) => appendAll(call, parts.map(asChecked))),
+const handlers = new Map<string, Handler>([
+  handlerEntry(methods.append, (call, part) => append(call, asChecked(part))),
+  handlerEntry(appendAllMethod, (call, parts) => appendAll(call, parts.map(asChecked))),
   ...unaryServices
     .filter(
       ({ kind, method }) =>
         kind !== 'read' ||
         [methods.listCursors.path, methods.listProjections.path].includes(method.path),
     )
-    .map(({ method, serve }) => carried(method, ({ log }, request) => serve(log, request))),
-  carried(memberErasureMethod, ({ erasure }, question) => erasure.answer(question)),
+    .map(({ method, serve }) => handlerEntry(method, ({ log }, request) => serve(log, request))),
+  handlerEntry(memberErasureMethod, ({ erasure }, question) => erasure.answer(question)),
 ])
 
-function carried<Request, Response>(
+function handlerEntry<Request, Response>(
   method: Pick<Method<Request, Response>, 'path' | 'request' | 'response' | 'costOf'>,
   work: (call: Call, request: Request) => Promise<Response>,
-): [path: string, work: Work] {
+): [path: string, work: Handler] {
   return [
     method.path,
     async (call, bytes, bytesMax) => {
@@ -126,7 +126,10 @@ function carried<Request, Response>(
   ]
 }
 
-/** The other member has renamed its caller's records. Those that are left are its own. */
+/**
+ * The forwarding member has already renamed whatever its caller sent in the form of the log's own records, such as the
+ * metadata of a dead letter. Any such record that is left is genuine, so the leader keeps it.
+ */
 function asChecked(part: SentAppend): SentAppend {
   return { ...part, keepRecords: true }
 }

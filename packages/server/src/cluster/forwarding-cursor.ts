@@ -16,20 +16,23 @@ import type { BlockReader, ServedCursor } from '../store/served-log.js'
 interface ForwardingCursorContext {
   readonly forwarder: Forwarder
   /** Returns the cursor as this member stores it. */
-  own(session?: number): ServedCursor
+  local(session?: number): ServedCursor
   /** Reads topics from this member. */
   read(topics: ReadTopics, options: ReadOptions): BlockReader
 }
 
-/** Carries the changes of a cursor to the current leader. This member answers its reads. */
+/**
+ * Carries the changes of a cursor to the current leader. This member serves the cursor's reads. `whenLed` waits for a
+ * leader, and passes undefined if this member leads.
+ */
 export function forwardingCursor(
-  { forwarder, own, read }: ForwardingCursorContext,
+  { forwarder, local, read }: ForwardingCursorContext,
   cursor: CheckedCursor,
 ): CursorTransport {
   const { topic, selector, match } = cursor
   const change = <Result>(write: (leader: CursorWrites) => Promise<Result>): Promise<Result> =>
     forwarder.whenLed((target) =>
-      write(target === undefined ? ownWrites(own) : cursorWrites(cursor, forwarder.to(target))),
+      write(target === undefined ? localWrites(local) : cursorWrites(cursor, forwarder.to(target))),
     )
   return {
     keepsOrder: true,
@@ -38,10 +41,10 @@ export function forwardingCursor(
     seek: (position) => change((leader) => leader.seek(position)),
     delete: () => change((leader) => leader.delete()),
     saveStart: (from) => change(async (leader) => leader.saveStart?.(from)),
-    lag: (consistency) => own().lag({ consistency }),
-    position: (consistency) => own().position({ consistency }),
-    missedTo: () => own().missedTo(),
-    startsAnew: async () => (await own().startsAnew?.()) === true,
+    lag: (consistency) => local().lag({ consistency }),
+    position: (consistency) => local().position({ consistency }),
+    missedTo: () => local().missedTo(),
+    startsAnew: async () => (await local().startsAnew?.()) === true,
     read(begin, { limit, follow, signal, to }) {
       const open = async (): Promise<RangeSource<AnyRange>> => {
         const { id } = await begin()
@@ -66,24 +69,24 @@ export function forwardingCursor(
 }
 
 /** Changes the cursor while this member leads. */
-function ownWrites(own: ForwardingCursorContext['own']): CursorWrites {
+function localWrites(local: ForwardingCursorContext['local']): CursorWrites {
   return {
     async begin(from) {
-      const cursor = own()
+      const cursor = local()
       const event = await cursor.begin(from)
       return { ...event, session: cursor.session! }
     },
     async commit(event, session) {
-      const cursor = own(session)
+      const cursor = local(session)
       await cursor.commit(event)
       return cursor.session!
     },
     async seek(position) {
-      const cursor = own()
+      const cursor = local()
       await cursor.seek(position)
       return cursor.session!
     },
-    delete: () => own().delete(),
-    saveStart: async (from) => own().saveStart?.(from),
+    delete: () => local().delete(),
+    saveStart: async (from) => local().saveStart?.(from),
   }
 }

@@ -17,8 +17,9 @@ const electionRetryMs = 200
 export async function openClusteredStore(parts: DiskParts): Promise<LogStore> {
   const { config, clock, logger, metrics, admission } = parts
   await checkMemberDirectory(config.data)
-  const place = bucketOptionsOf(config)
-  const bucket = place && (await import('@goethe/bucket')).clusterBucket(place, clock)
+  const bucketOptions = bucketOptionsOf(config)
+  const bucket =
+    bucketOptions && (await import('@goethe/bucket')).clusterBucket(bucketOptions, clock)
   const store = await openOnDisk(parts, ({ directory, guard, logOptions, bucketWarnings }) =>
     ClusteredStore.open({
       guard,

@@ -1,7 +1,10 @@
 /** A token has the id of a worker and the number of one of its deliveries. */
 import { GoetheError } from '@goethe/core'
 
-/** Calls `act` for each worker. It returns the numbers of the deliveries that had ended, and this their tokens. */
+/**
+ * Calls `act` for each worker with its numbers. `act` returns the numbers of the deliveries that had already ended, and
+ * this function returns their tokens.
+ */
 export async function actOnTokens(
   tokens: readonly string[],
   act: (id: string, numbers: readonly number[]) => Promise<readonly number[]>,

@@ -1,3 +1,7 @@
+/**
+ * A remote program can return to its instance of a consumer, with a later request or on a new connection. These checks
+ * make sure that it asks for the same topics, and still has the permissions for them.
+ */
 import type { ConsumerOptions } from '@goethe/core'
 import { checkCursorTopics } from '@goethe/core/internal'
 import { allows, allowsSelector } from '../grants.js'
@@ -24,7 +28,7 @@ export function openingOf(worker: {
   return { topic: worker.topic, consumer: worker.consumer, deadLetter, limit }
 }
 
-/** A stream continues an instance only if it opens it for the same. */
+/** A stream continues an instance only if it asks for the same topics, consumer, dead-letter topic and limit. */
 export function isSameOpening(one: Opening, other: Opening): boolean {
   return (
     one.topic === other.topic &&

@@ -1,10 +1,11 @@
 /**
- * While the log cannot write, a program may be unable to keep its deliveries: its requests wait behind an
- * ack, or a refusal sends it to other servers. So the server extends the deliveries itself.
+ * While the log cannot write, a program may be unable to keep its deliveries: its requests wait behind an ack, or a
+ * refusal sends it to other servers. So the server checks each worker once a second, and extends its deliveries itself
+ * if the program is in that position.
  */
 import type { Clock } from '@goethe/core'
 
-const lookMs = 1000
+const checkIntervalMs = 1000
 
 export interface Watched {
   /** The oldest ack or nack that the program waits for. */
@@ -18,7 +19,7 @@ export class OutageWatch {
   readonly #clock: Clock
   readonly #isCutOff: () => boolean
   readonly #refusesWrites: () => boolean
-  /** With what each waited for at the last look. */
+  /** Each worker, with its `awaited` at the last check. If that is still the same, the write is stuck. */
   readonly #watched = new Map<Watched, object | undefined>()
   #stopTimer: (() => void) | undefined
 
@@ -38,10 +39,10 @@ export class OutageWatch {
   }
 
   #schedule(): void {
-    this.#stopTimer = this.#clock.setTimer(() => this.#look(), lookMs, 'background')
+    this.#stopTimer = this.#clock.setTimer(() => this.#check(), checkIntervalMs, 'background')
   }
 
-  #look(): void {
+  #check(): void {
     this.#schedule()
     const isCutOff = this.#isCutOff()
     const refusesWrites = this.#refusesWrites()

@@ -6,7 +6,7 @@ import { PolledConsumer } from './polled-consumer.js'
 import { polledWorkersMax, tooManyPolledWorkers } from './polled-workers-limit.js'
 import type { WorkerRegistry } from './worker-registry.js'
 
-interface Known {
+interface Entry {
   readonly instance: PolledConsumer
   readonly owner: string
   /** The name under which `open` finds it. */
@@ -18,7 +18,7 @@ interface Known {
 /** Keeps the instances of consumers whose programs use single requests. */
 export class PolledConsumers {
   readonly #registry: WorkerRegistry
-  readonly #byKey = new Map<string, Known>()
+  readonly #byKey = new Map<string, Entry>()
   /** The owners and names of the last `polledWorkersMax` programs that have left. */
   readonly #left = new BoundedMap<string, true>(polledWorkersMax)
 
@@ -44,20 +44,20 @@ export class PolledConsumers {
     if (open !== undefined) return open.instance
     this.#makeRoom()
     const expire = (): void => {
-      void this.#remove(known)
+      void this.#remove(entry)
     }
-    const isOwn = name !== undefined
-    const role = isOwn && (isOrdered || isLimited) ? this.#registry.role : undefined
+    const isExclusive = name !== undefined
+    const role = isExclusive && (isOrdered || isLimited) ? this.#registry.role : undefined
     const instance = new PolledConsumer(
       consumer,
       this.#registry.clock,
       expire,
-      isOwn,
+      isExclusive,
       role,
       isLimited ? name : undefined,
     )
-    const known: Known = { instance, owner: owner.name, key, name }
-    this.#byKey.set(key, known)
+    const entry: Entry = { instance, owner: owner.name, key, name }
+    this.#byKey.set(key, entry)
     this.#registry.add(instance.id, instance, opening, owner)
     return instance
   }
@@ -71,7 +71,10 @@ export class PolledConsumers {
     return worker instanceof PolledConsumer ? worker : undefined
   }
 
-  /** Call it before a take, so that `assertRole` judges by a recent probe. */
+  /**
+   * Tries to confirm that no successor has replaced this server. Call it before a request for events, so that
+   * `assertRole` judges by a recent result.
+   */
   probeRole(): Promise<void> {
     return this.#registry.role.tryToConfirm()
   }
@@ -98,36 +101,36 @@ export class PolledConsumers {
   }
 
   /**
-   * Ends the instances that this caller has named so; others get their events. Those after the token `received` count
-   * no attempt.
+   * Ends the instances that this caller has named so; others get their events. The deliveries after the token
+   * `received` never arrived, so they count no attempt.
    */
   async leave(name: string, caller: Identity, received?: string): Promise<void> {
     this.#left.set(JSON.stringify([caller.name, name]), true)
-    const named = [...this.#byKey.values()].filter((known) => {
-      return known.name === name && known.owner === caller.name
+    const named = [...this.#byKey.values()].filter((entry) => {
+      return entry.name === name && entry.owner === caller.name
     })
     if (received !== undefined) for (const { instance } of named) instance.resume(received)
-    await Promise.all(named.map((known) => this.#remove(known)))
+    await Promise.all(named.map((entry) => this.#remove(entry)))
   }
 
   async close(): Promise<void> {
     for (const { instance } of this.#byKey.values()) instance.interrupt()
-    await Promise.all([...this.#byKey.values()].map((known) => this.#remove(known)))
-    this.#registry.rest()
+    await Promise.all([...this.#byKey.values()].map((entry) => this.#remove(entry)))
+    this.#registry.stopWatchIfEmpty()
   }
 
   #makeRoom(): void {
     if (this.#byKey.size < polledWorkersMax) return
-    for (const known of this.#byKey.values()) {
-      if (known.instance.isIdle) {
-        void this.#remove(known)
+    for (const entry of this.#byKey.values()) {
+      if (entry.instance.isIdle) {
+        void this.#remove(entry)
         return
       }
     }
     throw tooManyPolledWorkers()
   }
 
-  async #remove({ instance, key }: Known): Promise<void> {
+  async #remove({ instance, key }: Entry): Promise<void> {
     if (this.#byKey.get(key)?.instance !== instance) return
     this.#byKey.delete(key)
     await this.#registry.remove(instance.id, instance)

@@ -1,15 +1,19 @@
 /**
- * A frozen or cut-off server may have a successor, which waits only ten seconds for its workers. This watch notices
- * when that is possible. It runs from the first question until `stop`.
+ * Notices when this server may have lost its *role* as the one writer of the log. A frozen or cut-off server may have a
+ * successor, which waits only ten seconds for the workers to arrive.
+ *
+ * A timer ticks twice a second. A late tick, or a slow or failed confirmation of the role, is a *stall*, after which
+ * the role is in doubt until the next confirmation. A *probe* is a confirmation that a tick starts. The timer runs from
+ * the first call of `refusal` or `hasStalled` until `stop`.
  */
 import { type Clock, GoetheError } from '@goethe/core'
 import { elapsedMsOf, inTime } from '@goethe/core/internal'
 import { everybody } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 
-const lookMs = 500
+const tickMs = 500
 
-/** A longer time between two looks, or without the answer to a cheap probe, is a stall. */
+/** A longer time between two ticks, or without the response to a cheap probe, is a stall. */
 const stallMs = 1000
 
 /** If its writes fail, the server sends its workers away this long after it last confirmed its role. */
@@ -21,7 +25,7 @@ const slackMsMax = 5000
 export interface Role {
   /** Resolves if no successor has acknowledged a write. */
   confirm(): Promise<void>
-  /** True if confirmations cost so little that each look can ask for one. */
+  /** True if confirmations cost so little that each tick can ask for one. */
   readonly isCheap: boolean
   /** True while writes fail for lack of the cluster or the bucket. */
   isTroubled(): boolean
@@ -61,10 +65,10 @@ export class RoleWatch {
   readonly #clock: Clock
   readonly #elapsedMs: () => number
   readonly #role: Role
-  #lookedMs: number
+  #tickedMs: number
   #stalls = 0
-  /** How many of the stalls came before a confirmation began. */
-  #confirmed = 0
+  /** The value of `#stalls` when the latest successful confirmation began. Those stalls are cleared. */
+  #clearedStalls = 0
   #confirmedMs = -Infinity
   #slackMs = 0
   /** When the open probe began; Infinity once it counts as a stall. */
@@ -77,34 +81,36 @@ export class RoleWatch {
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
     this.#role = role
-    this.#lookedMs = this.#elapsedMs()
+    this.#tickedMs = this.#elapsedMs()
   }
 
   /** The error that sends workers to other servers, while this one can neither write nor confirm its role. */
   refusal(): GoetheError | undefined {
-    this.#look()
-    if (this.#lookedMs - this.#confirmedMs <= doubtMs + this.#slackMs || !this.#role.isTroubled())
+    this.#tick()
+    if (this.#tickedMs - this.#confirmedMs <= doubtMs + this.#slackMs || !this.#role.isTroubled())
       return undefined
     return cutOffError()
   }
 
   /** True from a stall until the next confirmation. A time without the watch counts as a stall. */
   hasStalled(): boolean {
-    this.#look()
-    return this.#confirmed < this.#stalls
+    this.#tick()
+    return this.#clearedStalls < this.#stalls
   }
 
   async confirm(): Promise<void> {
     const stalls = this.#stalls
     const begunMs = this.#elapsedMs()
     await this.#role.confirm()
-    this.#confirmed = Math.max(this.#confirmed, stalls)
+    this.#clearedStalls = Math.max(this.#clearedStalls, stalls)
     this.#confirmedMs = this.#elapsedMs()
     this.#slackMs = Math.min(this.#confirmedMs - begunMs, slackMsMax)
     this.#attempt = undefined
   }
 
-  /** Gives the server one chance before it refuses a request: its trouble may concern only upkeep. Never rejects. */
+  /**
+   * Gives the server one chance before it refuses a request: its trouble may concern only maintenance. Never rejects.
+   */
   async tryToConfirm(): Promise<void> {
     if (this.refusal() === undefined) return
     await (this.#attempt ??= inTime(
@@ -121,21 +127,21 @@ export class RoleWatch {
     this.#stopTimer = undefined
   }
 
-  #look(): void {
+  #tick(): void {
     const nowMs = this.#elapsedMs()
     const isOverdue =
       this.#role.isCheap && nowMs - (this.#probedMs ?? nowMs) > stallMs + this.#slackMs
     if (isOverdue) this.#probedMs = Infinity
-    if (isOverdue || nowMs - this.#lookedMs > stallMs) this.#stalls++
-    this.#lookedMs = nowMs
-    this.#stopTimer ??= this.#clock.setTimer(this.#onTimer, lookMs, 'background')
+    if (isOverdue || nowMs - this.#tickedMs > stallMs) this.#stalls++
+    this.#tickedMs = nowMs
+    this.#stopTimer ??= this.#clock.setTimer(this.#onTimer, tickMs, 'background')
   }
 
   readonly #onTimer = (): void => {
     this.#stopTimer = undefined
-    this.#look()
+    this.#tick()
     if (this.#probedMs !== undefined || !(this.#role.isCheap || this.#role.isTroubled())) return
-    this.#probedMs = this.#lookedMs
+    this.#probedMs = this.#tickedMs
     void this.confirm()
       .catch(() => this.#stalls++)
       .finally(() => (this.#probedMs = undefined))
@@ -146,6 +152,6 @@ function cutOffError(cause?: unknown): GoetheError {
   return new GoetheError(
     'GOETHE_UNAVAILABLE',
     'This server cannot reach its cluster or bucket, and may have been replaced; try another server',
-    { cause, details: { retryDelayMs: lookMs } },
+    { cause, details: { retryDelayMs: tickMs } },
   )
 }

@@ -28,8 +28,9 @@ export function workersOf(context: ServerContext): WorkerRegistry {
 }
 
 /**
- * The workers of one server, over gRPC and HTTP. It decides who may continue with a worker, and watches the server's
- * role and its outages while there are any. Core's `level/consumer/handover/handover.ts` describes a whole failover.
+ * The workers of one server, over gRPC and HTTP. It decides who may continue with a worker, and while there are
+ * workers, it watches for outages and for the loss of the server's *role* as the one writer of the log. Core's
+ * `level/consumer/handover/handover.ts` describes a whole failover.
  */
 export class WorkerRegistry {
   readonly clock: Clock
@@ -54,9 +55,9 @@ export class WorkerRegistry {
 
   /** Returns undefined unless the worker exists, belongs to the caller, and the caller still has the rights for it. */
   find(id: string, caller: Identity): Registered | undefined {
-    const known = this.#byId.get(id)
-    if (known?.owner !== caller.name) return undefined
-    return mayContinue(known.opening, caller) ? known : undefined
+    const registered = this.#byId.get(id)
+    if (registered?.owner !== caller.name) return undefined
+    return mayContinue(registered.opening, caller) ? registered : undefined
   }
 
   /** Ends a worker. Others get its deliveries. */
@@ -64,7 +65,7 @@ export class WorkerRegistry {
     this.#byId.delete(id)
     this.#outages.delete(worker)
     await worker.close()
-    this.rest()
+    this.stopWatchIfEmpty()
   }
 
   /** The error that sends workers to look for a successor of this server, while there may be one. */
@@ -80,12 +81,12 @@ export class WorkerRegistry {
       if (refusal !== undefined) throw refusal
       if (this.role.hasStalled()) await this.role.confirm()
     } finally {
-      this.rest()
+      this.stopWatchIfEmpty()
     }
   }
 
   /** Stops watching the role if there is no worker. */
-  rest(): void {
+  stopWatchIfEmpty(): void {
     if (this.#byId.size === 0) this.role.stop()
   }
 }

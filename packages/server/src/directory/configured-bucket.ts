@@ -9,7 +9,7 @@ const progressMs = 5000
 export interface BucketOpener {
   open(): Promise<EventLog>
   /** Rejects while the bucket does not answer. */
-  reach(signal: AbortSignal): Promise<unknown>
+  ping(signal: AbortSignal): Promise<unknown>
 }
 
 export function bucketOpener(
@@ -23,24 +23,24 @@ export function bucketOpener(
   return {
     async open() {
       const { openBucketLog } = await import('@goethe/bucket')
-      let toldAt = -Infinity
+      let loggedAtMs = -Infinity
       const onRestore: BucketLogOptions['onRestore'] = (progress) => {
-        if (now() - toldAt < progressMs) return
-        toldAt = now()
+        if (now() - loggedAtMs < progressMs) return
+        loggedAtMs = now()
         logger.info(progress, 'The server downloads the log from its bucket')
       }
       const log = await directory.open((path) =>
         openBucketLog(path, { ...options, bucket, onRestore, isServed: true }),
       )
-      // A replica goes on reporting what it follows.
-      toldAt = Infinity
+      // A replica keeps calling `onRestore` while it follows the bucket, which is not worth a message.
+      loggedAtMs = Infinity
       // A server that comes back after an outage must not push its successor away.
       bucket = { ...bucket, takeOver: false }
       const { url, role } = log.bucket.status()
       logger.info({ url, role }, 'The log has a bucket')
       return log
     },
-    async reach(signal) {
+    async ping(signal) {
       const { bucketWarnings } = await import('@goethe/bucket')
       return bucketWarnings(bucket, { signal, clock })
     },

@@ -5,7 +5,9 @@ import { LostFiles, PinnedDirectory, absolutePath } from '@goethe/store'
 export class DataDirectory {
   /** See `absolutePath`. */
   readonly path: string
+  /** Notices if the path leads to another directory than at the first opening. */
   #pinned: PinnedDirectory | undefined
+  /** Notices if the log's files were removed or replaced while it was open. */
   #lost: LostFiles | undefined
 
   constructor(configured: string) {

@@ -19,7 +19,7 @@ interface DirectoryStoreOptions {
   /** Opens the log: at the start, and again after a failure. */
   open(): Promise<EventLog>
   /** Rejects while the bucket does not answer. Until it does, the failed log stays open for its readers. */
-  reach?(signal: AbortSignal): Promise<unknown>
+  ping?(signal: AbortSignal): Promise<unknown>
   /** True while the path of the log leads to another directory. The server waits for its own. */
   isReplaced?(): boolean
   guard: Pick<DiskGuard, 'canReopen' | 'reason' | 'refusal'>
@@ -45,8 +45,8 @@ export class DirectoryStore implements LogStore {
   #hasBucketFailed = false
   #current: EventLog | undefined
   #failure: GoetheError | undefined
-  /** The point of the last log that this server has served. */
-  #served: string | undefined
+  /** The last point in the history of the log that this server has closed. The reopened log must include it. */
+  #servedPoint: string | undefined
   #reopening: Promise<void> | undefined
   #closing: Promise<void> | undefined
 
@@ -57,7 +57,7 @@ export class DirectoryStore implements LogStore {
     this.#use(opened)
     this.log = new ReopenableLog({
       id: () => opened.id,
-      current: () => this.#open(),
+      current: () => this.#currentLog(),
       refusal: () => this.#refusal(),
       appendRefusal: () => this.#refusal() ?? options.guard.refusal(),
       close: () => this.close(),
@@ -74,7 +74,7 @@ export class DirectoryStore implements LogStore {
     return this.#current !== undefined && !this.#isFenced
   }
 
-  /** Without a log, the last opening with the bucket has not succeeded. */
+  /** Also true while no log is open, because the last attempt to open it with its bucket has not succeeded. */
   get isBucketFailing(): boolean {
     return this.#current === undefined || this.#current.bucket?.status().error !== undefined
   }
@@ -137,9 +137,9 @@ export class DirectoryStore implements LogStore {
   }
 
   async #reopen(): Promise<void> {
-    const { open, reach, logger } = this.#options
+    const { open, ping, logger } = this.#options
     try {
-      if (reach !== undefined) await reach(this.#ending.signal)
+      if (ping !== undefined) await ping(this.#ending.signal)
     } catch (error) {
       if (this.#closing === undefined) logger.error({ error }, 'The server waits for its bucket')
       return
@@ -147,7 +147,7 @@ export class DirectoryStore implements LogStore {
     const before = this.#current
     this.#current = undefined
     // A closed log tells no point.
-    this.#served = (await before?.history().catch(() => undefined))?.point ?? this.#served
+    this.#servedPoint = (await before?.history().catch(() => undefined))?.point ?? this.#servedPoint
     try {
       await before?.close()
     } catch (error) {
@@ -169,7 +169,7 @@ export class DirectoryStore implements LogStore {
     try {
       if (log.id !== this.log.id)
         throw anotherLog(`The directory now has the log ${log.id} instead of ${this.log.id}`)
-      if ((await log.history({ includes: this.#served })).includes === false)
+      if ((await log.history({ includes: this.#servedPoint })).includes === false)
         throw anotherLog(
           'The directory now has a copy of the log that lacks changes of this server',
         )
@@ -244,7 +244,7 @@ export class DirectoryStore implements LogStore {
     return hasStopped(error) && !this.#isReplica && !log.status().writable
   }
 
-  #open(): EventLog {
+  #currentLog(): EventLog {
     // A read would lack what the successor has acknowledged.
     if (this.#isFenced && this.#closing === undefined) throw this.#refusal()!
     if (this.#current !== undefined) return this.#current

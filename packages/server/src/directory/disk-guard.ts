@@ -33,12 +33,12 @@ export class DiskGuard {
   #freeBytes: number | undefined
   #totalBytes: number | undefined
   #short = false
-  readonly #looks: RepeatedCheck
+  readonly #checks: RepeatedCheck
 
   constructor(options: DiskGuardOptions) {
     this.#options = options
     const { clock, checkIntervalMs: intervalMs } = options
-    this.#looks = new RepeatedCheck({ clock, intervalMs, check: () => this.#check() })
+    this.#checks = new RepeatedCheck({ clock, intervalMs, check: () => this.#check() })
   }
 
   /** The free bytes at the last check. */
@@ -88,16 +88,16 @@ export class DiskGuard {
   /** Checks once, and then at each interval until `stop`. */
   async start(): Promise<void> {
     await this.check()
-    this.#looks.start()
+    this.#checks.start()
   }
 
   /** Checks now. */
   check(): Promise<void> {
-    return this.#looks.now()
+    return this.#checks.now()
   }
 
   stop(): Promise<void> {
-    return this.#looks.stop()
+    return this.#checks.stop()
   }
 
   async #check(): Promise<void> {

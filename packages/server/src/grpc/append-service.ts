@@ -1,4 +1,7 @@
-/** Append, AppendStream and AppendAll. */
+/**
+ * The gRPC methods Append, AppendStream and AppendAll. They count a request's bytes against the server's limits, and
+ * turn the decoded message into a call of the log. A *part* is one append to one topic, with its conditions.
+ */
 import type { ServerDuplexStream } from '@grpc/grpc-js'
 import {
   type AppendConditions,
@@ -86,7 +89,7 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
   // Appends of a stream are not forwarded: it costs less if the client connects to the leader.
   const log = context.logFor(call.identity, { forward: false })
   const refusing = new AbortController()
-  const answers = new Answers(stream, signal, (error) => {
+  const responses = new OrderedResponses(stream, signal, (error) => {
     refusing.abort(error)
   })
   const { messageBytesMax, inFlightBytesPerConnection: max } = context.config.limits
@@ -97,6 +100,7 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
   let wake: () => void = () => undefined
   const ending = AbortSignal.any([signal, refusing.signal])
   ending.addEventListener('abort', () => wake(), { once: true })
+  // `incoming` reports the estimated memory of each message before it decodes it.
   let cost = 0
   const noteCost = (next: number): void => {
     cost = Math.min(next, context.admission.roomBeside(0))
@@ -108,7 +112,7 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
       try {
         release = context.admission.bytes(size, call.identity)
       } catch (error) {
-        for (const _ of parts) answers.add(() => Promise.reject(error as Error))
+        for (const _ of parts) responses.add(() => Promise.reject(error as Error))
         refusing.abort(error)
         continue
       }
@@ -120,7 +124,7 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
         bytes -= size
         wake()
       }
-      for (const part of parts) answers.add(() => appendPart(log, part), onSettled)
+      for (const part of parts) responses.add(() => appendPart(log, part), onSettled)
       onSettled()
       while (bytes > max && !ending.aborted) {
         await new Promise<void>((resolve) => {
@@ -129,25 +133,29 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
       }
     }
   } finally {
-    // Answers all appends that have begun, even while the server stops.
-    await answers.all()
+    // OrderedResponses all appends that have begun, even while the server stops.
+    await responses.all()
   }
 }
 
 /** Sends results in the order of their requests. One message holds all that are ready. */
-class Answers {
+class OrderedResponses {
   readonly #stream: AppendStream
   readonly #signal: AbortSignal
-  readonly #onPassing: (error: GoetheError) => void
+  readonly #onTemporaryError: (error: GoetheError) => void
   readonly #waiting: { outcome: AppendOutcome | undefined }[] = []
   #sending = false
   #onEmpty: (() => void) | undefined
 
-  /** Calls `onPassing` when an append fails with a temporary error. */
-  constructor(stream: AppendStream, signal: AbortSignal, onPassing: (error: GoetheError) => void) {
+  /** Calls `onTemporaryError` when an append fails with a temporary error. */
+  constructor(
+    stream: AppendStream,
+    signal: AbortSignal,
+    onTemporaryError: (error: GoetheError) => void,
+  ) {
     this.#stream = stream
     this.#signal = signal
-    this.#onPassing = onPassing
+    this.#onTemporaryError = onTemporaryError
   }
 
   /** Begins an append, and calls `onSettled` when it has succeeded or failed. */
@@ -160,9 +168,9 @@ class Answers {
       if (this.#waiting[0] === slot && !this.#sending) void this.#send()
     }
     const fail = (error: unknown): void => {
-      const known = goetheError(error)
-      if (passing.has(known.code)) this.#onPassing(known)
-      settle(known)
+      const failure = goetheError(error)
+      if (temporaryCodes.has(failure.code)) this.#onTemporaryError(failure)
+      settle(failure)
     }
     try {
       begin().then(settle, fail)
@@ -182,8 +190,7 @@ class Answers {
   async #send(): Promise<void> {
     this.#sending = true
     try {
-      // A commit settles several appends in one turn. Waiting for its end puts them into one
-      // message.
+      // A commit settles several appends in one turn of the event loop. Waiting for its end puts them into one message.
       if (this.#waiting.length > 1) await Promise.resolve()
       for (;;) {
         let count = 0
@@ -203,7 +210,7 @@ class Answers {
 }
 
 /** Temporary errors: the same append may succeed a little later. */
-const passing: ReadonlySet<GoetheErrorCode> = new Set([
+const temporaryCodes: ReadonlySet<GoetheErrorCode> = new Set([
   'GOETHE_CANCELLED',
   'GOETHE_CLOSED',
   'GOETHE_LIMIT',
@@ -321,7 +328,10 @@ function metadataOf(attributes: EventAttributes): object | undefined {
   }
 }
 
-/** How many bytes the appends of a message count for: their own, or the cost of their items. */
+/**
+ * How many bytes the appends of a message count for: their own, or `cost`, which estimates the memory of the decoded
+ * message.
+ */
 function sizeInFlight(parts: readonly StreamedAppend[], cost: number): number {
   let bytes = 0
   let events = 0

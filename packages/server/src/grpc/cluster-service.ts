@@ -17,7 +17,7 @@ export async function handOver(
   call: Call,
   { epoch, to }: messages.HandOverRequest,
 ): Promise<messages.HandOverResponse> {
-  await operated(call).handOver(Number(epoch), { to: to || undefined })
+  await clusterForOperator(call).handOver(Number(epoch), { to: to || undefined })
   return create(messages.HandOverResponseSchema)
 }
 
@@ -25,7 +25,7 @@ export async function removeMember(
   call: Call,
   { member }: messages.RemoveMemberRequest,
 ): Promise<messages.RemoveMemberResponse> {
-  await operated(call).removeMember(member)
+  await clusterForOperator(call).removeMember(member)
   return create(messages.RemoveMemberResponseSchema)
 }
 
@@ -33,7 +33,7 @@ export async function addMember(
   call: Call,
   { member }: messages.AddMemberRequest,
 ): Promise<messages.AddMemberResponse> {
-  await operated(call).addMember(member)
+  await clusterForOperator(call).addMember(member)
   return create(messages.AddMemberResponseSchema)
 }
 
@@ -41,17 +41,17 @@ export async function setMinInSync(
   call: Call,
   { minInSync }: messages.SetMinInSyncRequest,
 ): Promise<messages.SetMinInSyncResponse> {
-  await operated(call).setMinInSync(minInSync)
+  await clusterForOperator(call).setMinInSync(minInSync)
   return create(messages.SetMinInSyncResponseSchema)
 }
 
 export async function recover(call: Call): Promise<messages.RecoverResponse> {
-  await operated(call).recover()
+  await clusterForOperator(call).recover()
   return create(messages.RecoverResponseSchema)
 }
 
 /** Returns the cluster if the caller is an operator, and throws otherwise. */
-function operated({ context, identity }: Call): ServedCluster {
+function clusterForOperator({ context, identity }: Call): ServedCluster {
   if (!isOperator(identity)) throw forbidden('admin', '*')
   return clusterOf(context.cluster)
 }

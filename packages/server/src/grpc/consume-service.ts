@@ -1,4 +1,8 @@
-/** Consume: each stream is one instance of a consumer. */
+/**
+ * The gRPC method Consume. Each stream is one instance of a consumer: the client sends commands, such as acks and
+ * credit for more events, and the server sends reports with deliveries. The first command opens the instance, or names
+ * one that the client continues after a broken connection.
+ */
 import type { ServerDuplexStream } from '@grpc/grpc-js'
 import {
   type ConsumeCommand,
@@ -40,8 +44,8 @@ export async function consume(
   const warnings = await earlyStartWarnings(call.log, call.context.clock, open)
   if (call.context.database !== undefined)
     return consumeFromDatabase(call, stream, { open, first: first.value, commands, warnings })
-  const known = consumers.find(open.instance, open, call.identity)
-  if (known === undefined && open.instance !== '' && call.context.cluster !== undefined) {
+  const continued = consumers.find(open.instance, open, call.identity)
+  if (continued === undefined && open.instance !== '' && call.context.cluster !== undefined) {
     // With a new name, the worker could not return to the instance that its leader may still have.
     const refusal = call.context.refusal()
     if (refusal !== undefined) throw refusal
@@ -51,7 +55,7 @@ export async function consume(
     consumer.warn(message)
   }
   const consumer: StreamedConsumer =
-    known ??
+    continued ??
     consumers.add(
       call.log.consumer(open.topic, open.consumer, { onWarning, ...optionsFromMessage(open) }),
       open,
@@ -64,28 +68,28 @@ export async function consume(
   })
   for (const warning of warnings) onWarning(warning)
   let ended = false
-  const take = async (): Promise<void> => {
+  const readCommands = async (): Promise<void> => {
     let hasLeft = false
     if ((open.limit ?? open.limitEach) !== undefined) {
       const workerId = open.workerId.slice(0, workerIdMax) || consumer.instance
-      consumer.claimPlaces(workerId, first.value.busyCount ?? 0)
+      consumer.claimSlots(workerId, first.value.busyCount ?? 0)
     }
     consumer.attend(first.value.busy ?? [], open.endsWithLog, open.instance || undefined)
     consumer.command(
-      isAbout(first.value, consumer.instance) ? first.value : withoutPositions(first.value),
+      numbersBelongTo(first.value, consumer.instance) ? first.value : withoutPositions(first.value),
     )
     for (let next = await commands.next(); next.done !== true; next = await commands.next()) {
       consumer.command(next.value)
       if (next.value.open !== undefined) consumer.leave(next.value.open.received)
       hasLeft ||= next.value.open !== undefined
-      await consumer.heard()
+      await consumer.readyForCommand()
     }
     // A client that ends the stream has finished. One whose connection breaks may return.
     ended = hasLeft || !open.tellsEnd
     await consumer.settled()
   }
   try {
-    await Promise.race([take(), failed, refused])
+    await Promise.race([readCommands(), failed, refused])
   } finally {
     heartbeats?.stop()
     // If the instance continues on another connection, this stream must not end it.
@@ -130,7 +134,9 @@ async function consumeFromDatabase(
 interface Answer {
   readonly send: WorkerStream['send']
   readonly heartbeats: ReturnType<typeof startHeartbeats>
-  /** Rejects at an event that the client would misread. `send` sends nothing from then on. */
+  /**
+   * Rejects at an event whose time is before 1970, if the client would misread that. `send` sends nothing from then on.
+   */
   readonly refused: Promise<never>
 }
 
@@ -182,7 +188,7 @@ function bytesIn({ deliveries }: ConsumeReport): number {
 }
 
 /** True if the delivery numbers in the opening message belong to this instance. */
-function isAbout({ open }: ConsumeCommand, instance: string): boolean {
+function numbersBelongTo({ open }: ConsumeCommand, instance: string): boolean {
   return open?.instance === '' || open?.instance === instance
 }
 

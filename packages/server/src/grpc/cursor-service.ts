@@ -1,4 +1,7 @@
-/** The calls about cursors. */
+/**
+ * The gRPC methods for cursors. The server keeps no cursor object between calls. A client that takes a cursor over gets
+ * a *session* number, and passes it with its commits, so that the log can refuse those of an earlier reader.
+ */
 import { wantedHold } from '@goethe/core/internal'
 import {
   consistencyFromMessage,
@@ -93,6 +96,8 @@ export async function commitCursor(
     session: session === undefined ? undefined : Number(session),
     ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
+  // In PostgreSQL, a client's later commit can finish first. The earlier one is then no error, unless the client wants
+  // one.
   const mayBeOvertaken = !keepsOrder && session !== undefined && !refusePassed
   await cursor.commit({ id, sequence: Number(sequence) }).catch((error: unknown) => {
     if (!mayBeOvertaken || !isGoetheError(error, 'GOETHE_ALREADY_COMMITTED')) throw error

@@ -1,4 +1,7 @@
-/** Goethe's client waits for a `from` in the future before it opens a stream. Other clients learn that they have to. */
+/**
+ * A consumer whose `from` is in the future begins at the end of the log at once. Goethe's client therefore waits for
+ * that time before it opens a stream. Other clients get a warning that they must do the same.
+ */
 import { FutureStarts, LateStart, warnOnce, warningText } from '@goethe/core/internal'
 import { type messages, optionsFromMessage } from '@goethe/protocol'
 import type { Clock } from '@goethe/core'

@@ -120,20 +120,20 @@ export class CallRecord {
    * Records the failure, and returns the error for the caller. Logs bugs and failures of the store.
    */
   failed(error: unknown): GoetheError {
-    const known = goetheError(error)
-    if (known.code === 'GOETHE_INTERNAL') {
+    const failure = goetheError(error)
+    if (failure.code === 'GOETHE_INTERNAL') {
       this.#context.logger.error(
         { error, method: this.#method },
         'A call failed because of a bug in Goethe',
       )
-    } else if (storeFailures.includes(known.code)) {
+    } else if (storeFailures.includes(failure.code)) {
       this.#context.logger.warn(
         { error, method: this.#method },
         'A call failed because of the store',
       )
     }
-    this.#end(known.code)
-    return known
+    this.#end(failure.code)
+    return failure
   }
 
   #end(code: string): void {

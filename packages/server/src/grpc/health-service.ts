@@ -62,7 +62,7 @@ class Health {
   readonly #services: ReadonlySet<string>
   readonly #watchers = new Set<Watcher>()
   #status: ServingStatus
-  #looksAgain = false
+  #hasTimer = false
 
   constructor(context: ServerContext) {
     this.#context = context
@@ -94,7 +94,7 @@ class Health {
     watcher.write(responseOf(status ?? ServingStatus.SERVICE_UNKNOWN))
     this.#watchers.add(watcher)
     watcher.once('cancelled', () => this.#watchers.delete(watcher))
-    this.#lookAgain()
+    this.#scheduleRefresh()
     endOnStop(watcher, this.#context.stopping)
   }
 
@@ -109,14 +109,14 @@ class Health {
   }
 
   /** Starts one timer for all watchers, however often they come and go while it runs. */
-  #lookAgain(): void {
-    if (this.#looksAgain) return
-    this.#looksAgain = true
+  #scheduleRefresh(): void {
+    if (this.#hasTimer) return
+    this.#hasTimer = true
     const again = (): void => {
-      this.#looksAgain = false
+      this.#hasTimer = false
       if (this.#watchers.size === 0 || this.#context.stopping.aborted) return
       this.#refresh()
-      this.#lookAgain()
+      this.#scheduleRefresh()
     }
     this.#context.clock.setTimer(again, watchIntervalMs, 'background')
   }

@@ -3,13 +3,14 @@ import { nextTurn } from '@goethe/core/internal'
 import type { ReceivedMessage } from './received-message.js'
 
 /**
- * Yields the messages of a stream as they arrive, until the caller ends the stream. It differs from
- * the stream's own iterator in two ways:
+ * Yields the messages of a stream as they arrive, until the caller ends the stream. It differs from the stream's own
+ * iterator in two ways:
  *
  * - It rejects with the signal's reason as soon as the signal fires, even if no message arrives.
  * - Leaving the loop does not destroy the stream, so the caller still learns how the call ended.
  *
- * It decodes each message when its turn comes, with `admit`; see `ReceivedMessage`.
+ * It decodes a message only when the loop asks for it. Before that, it calls `admit` with the estimated memory of the
+ * decoded message, and `admit` may throw to refuse it.
  */
 export async function* incoming<Message>(
   stream: Readable,

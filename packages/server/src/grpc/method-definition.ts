@@ -1,7 +1,10 @@
 import type { Method } from '@goethe/protocol'
 import { ReceivedMessage } from './received-message.js'
 
-/** Converts a method to the form that grpc-js takes. Its requests have the lowest limit of items. */
+/**
+ * Converts a method to the form that grpc-js takes. Its requests are decoded at once, before the caller is known, so
+ * their lists have the lowest limit of entries.
+ */
 export function methodDefinition<Request, Response>(method: Method<Request, Response>) {
   const { path, requestStream, responseStream, request, response } = method
   return {

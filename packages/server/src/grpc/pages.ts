@@ -1,4 +1,10 @@
-/** A page has the first events of a read. */
+/**
+ * Builds a *page*: the first events of a read, in one message. If the page says `more`, the client gets the rest with
+ * the streaming method Read. So after any problem, an empty page with `more` is a correct response.
+ *
+ * A page normally has stored blocks. If the request has `load`, a complete page may have the more compact list of
+ * events `loaded` instead.
+ */
 import { type BlockRange, topicsOfCursor } from '@goethe/core/internal'
 import {
   type ReadPage,
@@ -86,12 +92,12 @@ async function readPage(
   }
   const continuity = continuityOf(log, context, { topics, options, point: read.point })
   if (read.point !== undefined) await continuity?.check()
-  // A decision trusts a complete page, but checks what it gets from Read.
+  // A concurrent trim may have left a gap. `decide` trusts a complete page, but checks what it gets from Read.
   if (reader.hasTornBlocks) return { number, read: nothingRead, more: true }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
   const byTime = isPeriodRequest(read)
   if (more || !mayLoad || ranges.length < 2) {
-    // Nothing continues or commits a complete load, so it needs no point.
+    // No client continues or commits a complete page that it has requested with `load`, so that page needs no point.
     const needsPoint = ranges.length > 0 && (more || !request.load)
     const point =
       needsPoint && continuity ? await continuity.pointOf(highestIdIn(ranges)) : undefined

@@ -1,4 +1,7 @@
-/** Read streams the stored blocks of a range, and ReadEvents its single events. */
+/**
+ * The gRPC methods Read and ReadEvents. Read streams the events in their stored blocks, which the client decodes.
+ * ReadEvents streams one message for each event.
+ */
 import type { Metadata, ServerDuplexStream } from '@grpc/grpc-js'
 import { GoetheError, type ReadOptions } from '@goethe/core'
 import { type BlockRange, isWholeLog } from '@goethe/core/internal'
@@ -21,7 +24,7 @@ import { incoming } from './incoming.js'
 import { asBlocks } from './read-blocks.js'
 import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
-import { followsFromPlace, idBeforeFollower } from '../store/follower-start.js'
+import { followsFromMovingStart, idBeforeFollower } from '../store/follower-start.js'
 import { type Continuity, continuityOf } from '../store/read-continuity.js'
 import type { BlockReader } from '../store/served-log.js'
 
@@ -37,7 +40,9 @@ type ReadStream = ServerDuplexStream<messages.ReadRequest, ReadMessage | message
 interface OpenRead {
   readonly request: messages.ReadRequest
   readonly reader: BlockReader
+  /** For a read that follows from the end or from a time: the id after which it begins. */
   readonly beganAfter: bigint | undefined
+  /** For a log with a bucket: notices if the client has seen events of a replaced writer. */
   readonly continuity: Continuity | undefined
   /** Send them at once, because the first event may take long: the client learns that its read has begun. */
   readonly headers: Metadata
@@ -101,7 +106,7 @@ async function answerRead(
   const topics = notEmpty(readTopicsFromMessage(request.topics), 'Which topics to read')
   const { follow, point } = request
   const options = readOptions(request, signal)
-  const needsEnd = followsFromPlace(options)
+  const needsEnd = followsFromMovingStart(options)
   let reader = log.read(topics, options)
   // Only the start of a read needs this. Later, a read that follows does not fail for lack of it.
   if (consistencyFromMessage(request.consistency) === 'linearizable') await log.confirm()
@@ -119,7 +124,7 @@ async function answerRead(
   }
   // Only after `log.read` has checked the caller's rights: a caller that may not read these topics
   // must not learn how many others do.
-  const endTail = follow ? tailOf(context, topics) : undefined
+  const endTail = follow ? admitTail(context, topics) : undefined
   const headers = streamHeaders(context)
   headers.set(endingReadsHeader, '1')
   const stopWatch = continuity?.watch(fail)
@@ -167,7 +172,8 @@ const sendBlocks: Send = async ({ context, signal }, stream, open) => {
   }
 }
 
-function tailOf(
+/** Counts a read that follows the log in the limits and the metrics, until the returned function is called. */
+function admitTail(
   context: StreamCall['context'],
   topics: Parameters<typeof context.admission.tail>[0],
 ) {
@@ -221,7 +227,7 @@ export function bytesIn(ranges: readonly BlockRange[]): number {
   return ranges.reduce((sum, { block }) => sum + block.bytes.length, 0)
 }
 
-/** In a period, it need not be the last one. */
+/** In a read by time (`since`, `until`), the highest id need not be the last one. */
 export function highestIdIn(ranges: readonly BlockRange[]): bigint {
   return ranges.reduce((highest, { lastId }) => (lastId > highest ? lastId : highest), 0n)
 }

@@ -1,4 +1,8 @@
-/** Requests stay bytes until the server knows their caller, has counted their items, and works on them. */
+/**
+ * Requests stay bytes until the server knows their caller, has counted their items, and works on them. The items are
+ * the entries of a message's lists, such as events and tags. A small message can have very many, so its *cost*
+ * estimates the bytes of memory that they need once they are decoded.
+ */
 import type { Readable } from 'node:stream'
 import { GoetheError } from '@goethe/core'
 import { type Method, costMaxOf, tooManyItems } from '@goethe/protocol'

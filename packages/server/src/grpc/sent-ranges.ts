@@ -1,4 +1,9 @@
-/** The blocks of a read in the form in which its client gets them. */
+/**
+ * The blocks of a read in the form in which its client gets them. A block is a stored group of one topic's events, and
+ * a range selects some of them. A *merged* block has the events of several appends. Clients say in their request
+ * whether they can decode merged blocks, attributes (type, tags and metadata), and the hidden tags that stand for
+ * idempotency keys and times.
+ */
 import { Block, BlockRange, encodeEvents, partsOf, withoutHiddenTags } from '@goethe/core/internal'
 import type { messages } from '@goethe/protocol'
 

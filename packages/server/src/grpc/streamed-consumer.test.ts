@@ -27,7 +27,7 @@ test('no more commands are read from a program that does not read its reports', 
   // The server now writes the report with the instance's name, and nothing reads it.
   let isHeard = false
   for (let count = 0; count < 1000; count++) instance.command({ ...nothing, acks: [1] })
-  void instance.heard().then(() => {
+  void instance.readyForCommand().then(() => {
     isHeard = true
   })
   await nextTurn()

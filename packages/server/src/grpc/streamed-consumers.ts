@@ -19,9 +19,9 @@ export class StreamedConsumers {
    * them.
    */
   find(instance: string, opening: Opening, caller: Identity): StreamedConsumer | undefined {
-    const known = this.#registry.find(instance, caller)
-    if (known === undefined || !isSameOpening(known.opening, opening)) return undefined
-    return known.worker instanceof StreamedConsumer ? known.worker : undefined
+    const registered = this.#registry.find(instance, caller)
+    if (registered === undefined || !isSameOpening(registered.opening, opening)) return undefined
+    return registered.worker instanceof StreamedConsumer ? registered.worker : undefined
   }
 
   add(

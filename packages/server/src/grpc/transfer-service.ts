@@ -1,4 +1,4 @@
-/** Verify, Export, Import, Status and PurgeBucket. */
+/** The gRPC methods that concern the whole log: Verify, Export, Import, Status and PurgeBucket. */
 import type { ServerDuplexStream, ServerWritableStream } from '@grpc/grpc-js'
 import type { GoetheError, TransferProgress } from '@goethe/core'
 import {

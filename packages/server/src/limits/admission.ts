@@ -101,8 +101,8 @@ export class Admission {
   }
 
   /**
-   * The most that the items of a request may count beside its bytes. With more, not even an idle server
-   * would admit the request.
+   * The most that a request may count for the memory of its decoded lists, beside its `bytes`. With more, not even an
+   * idle server would admit the request.
    */
   roomBeside(bytes: number): number {
     return Math.max(0, Math.floor(callerShare * this.#limits.inFlightBytes) - bytes)

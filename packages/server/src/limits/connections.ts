@@ -18,7 +18,7 @@ import type { Metrics, Protocol } from '../observe/metrics.js'
 const reportIntervalMs = 60_000
 
 /** The part of all connections that is reserved for new ones. */
-const newcomersShare = 1 / 10
+const reservedShare = 1 / 10
 
 export interface ConnectionsOptions {
   /** The limit of each port. */
@@ -37,7 +37,7 @@ interface Port {
   /** How many connections were closed since the last log message. */
   refused: number
   /** Connections without an identified caller, by their remote address, the oldest first. */
-  readonly strangers: Map<string, Socket>
+  readonly unidentified: Map<string, Socket>
 }
 
 export class Connections {
@@ -52,7 +52,7 @@ export class Connections {
 
   /** Applies the limits to a server, before or after it starts to listen. */
   limit(server: Server, protocol: Protocol): void {
-    const port: Port = { server, protocol, count: 0, refused: 0, strangers: new Map() }
+    const port: Port = { server, protocol, count: 0, refused: 0, unidentified: new Map() }
     this.#ports.push(port)
     server.on('connection', (socket: Socket) => {
       this.#add(port, socket)
@@ -66,7 +66,7 @@ export class Connections {
 
   /** Marks the connection with this remote address as one of an identified caller. */
   known(address: string): void {
-    for (const { strangers } of this.#ports) strangers.delete(address)
+    for (const { unidentified } of this.#ports) unidentified.delete(address)
   }
 
   #add(port: Port, socket: Socket): void {
@@ -77,11 +77,11 @@ export class Connections {
     socket.once('close', () => {
       closed()
       port.count--
-      if (port.strangers.get(address) === socket) port.strangers.delete(address)
+      if (port.unidentified.get(address) === socket) port.unidentified.delete(address)
       this.#share()
     })
     this.#makeRoom(port)
-    port.strangers.set(address, socket)
+    port.unidentified.set(address, socket)
     this.#share()
   }
 
@@ -90,14 +90,16 @@ export class Connections {
    * port if this port is full, and otherwise on the port with most such connections.
    */
   #makeRoom(port: Port): void {
-    const isPortFull = port.count > withoutNewcomers(this.#options.connectionsMax)
-    if (!isPortFull && this.#count <= withoutNewcomers(this.#totalMax)) return
+    const isPortFull = port.count > withoutReserve(this.#options.connectionsMax)
+    if (!isPortFull && this.#count <= withoutReserve(this.#totalMax)) return
     const ports = isPortFull ? [port] : this.#ports
-    const [fullest] = ports.toSorted((one, other) => other.strangers.size - one.strangers.size)
-    const [oldest] = fullest!.strangers
+    const [fullest] = ports.toSorted(
+      (one, other) => other.unidentified.size - one.unidentified.size,
+    )
+    const [oldest] = fullest!.unidentified
     if (oldest === undefined) return
     const [address, socket] = oldest
-    fullest!.strangers.delete(address)
+    fullest!.unidentified.delete(address)
     socket.destroy()
     this.#report(port)
   }
@@ -134,8 +136,8 @@ export class Connections {
   }
 }
 
-function withoutNewcomers(max: number): number {
-  return max === Infinity ? max : max - Math.floor(max * newcomersShare)
+function withoutReserve(max: number): number {
+  return max === Infinity ? max : max - Math.floor(max * reservedShare)
 }
 
 /** Returns the remote address in the form that grpc-js uses for calls. */

@@ -49,7 +49,7 @@ export class SlowInput {
     const { clock, keepalive, isPaused, onStall } = this.#options
     const delayMs = stallMsMax(keepalive)
     this.#hasMoved = false
-    const look = (): void => {
+    const check = (): void => {
       if (this.#hasMoved || isPaused?.() === true) {
         this.#wait()
         return
@@ -64,6 +64,6 @@ export class SlowInput {
         ),
       )
     }
-    this.#cancel = clock.setTimer(look, delayMs, 'background')
+    this.#cancel = clock.setTimer(check, delayMs, 'background')
   }
 }

@@ -6,7 +6,7 @@ import type { Inspected } from './database-watch.js'
 
 /** Callers share a running check, because it uses the one connection of the health checks. */
 export function databaseChecks(
-  place: { address: string; schema: string },
+  location: { address: string; schema: string },
   audit: () => Promise<Inspected>,
 ): () => Promise<Finding[]> {
   let running: Promise<Finding[]> | undefined
@@ -14,8 +14,8 @@ export function databaseChecks(
     try {
       const state = await audit()
       return [
-        connectionFinding(place.address, state),
-        ...logFindings(place.schema, state, state.log),
+        connectionFinding(location.address, state),
+        ...logFindings(location.schema, state, state.log),
       ]
     } catch (error) {
       // The error of a driver may quote the address with its secrets.

@@ -33,7 +33,7 @@ export async function postgresStore(
   const access = new ServerAccess(log)
   const { schema, pool } = access.database
   const { address = "the application's pool", checkPool = pool } = own ?? {}
-  const place = { address, schema }
+  const location = { address, schema }
   const inspect = (): Promise<Inspected> => inspectLog(checkPool, schema, log.id)
   const served = new ServedPostgresLog({
     log,
@@ -61,22 +61,24 @@ export async function postgresStore(
   if (own !== undefined && !watch.last.fsync && !watch.last.isNeon)
     logger.warn('PostgreSQL runs with fsync off, so a power cut can damage the log')
   const statusFor = (caller?: Identity): DatabaseStatus =>
-    statusOf(watch, caller !== undefined && isOperator(caller) ? place : undefined)
+    statusOf(watch, caller !== undefined && isOperator(caller) ? location : undefined)
   observeDatabase(metrics.registry, statusFor)
   let isClosed = false
-  const leave = (): void => {
+  const detach = (): void => {
     isClosed = true
     watch.stop()
-    log.off('close', leave)
+    log.off('close', detach)
   }
-  log.on('close', leave)
+  log.on('close', detach)
   const store: LogStore = {
     log: served,
     database: {
       secret,
       refresh,
       statusFor,
-      examine: databaseChecks(place, () => inspectLog(checkPool, schema, log.id, { audit: true })),
+      examine: databaseChecks(location, () =>
+        inspectLog(checkPool, schema, log.id, { audit: true }),
+      ),
       polledWorkers: new StoredPolledWorkers(access.workers, clock),
       serveWorker: (stream) => serveStoredStream(stream, access.workers, clock),
     },
@@ -91,7 +93,7 @@ export async function postgresStore(
       return !isClosed
     },
     async close(deadlineMs) {
-      leave()
+      detach()
       await own?.close(deadlineMs)
     },
   }
@@ -111,16 +113,16 @@ async function inspectLog(
   throw new GoetheError('GOETHE_INVALID_STORE', message)
 }
 
-/** Only operators get the `place`, and with it the version of PostgreSQL. */
+/** Only operators get the `location`, and with it the version of PostgreSQL. */
 function statusOf(
   { isReachable, last }: DatabaseWatch,
-  place: { address: string; schema: string } | undefined,
+  location: { address: string; schema: string } | undefined,
 ): DatabaseStatus {
   const { serverVersion, roundTripMs, synchronousCommit, hasSynchronousStandbys } = last
   const { schemaVersion, lockWaiters, lockWaitMs } = last.log
   return {
     isReachable,
-    ...(place ? { ...place, serverVersion } : { address: '', schema: '', serverVersion: '' }),
+    ...(location ? { ...location, serverVersion } : { address: '', schema: '', serverVersion: '' }),
     schemaVersion,
     roundTripMs,
     synchronousCommit,

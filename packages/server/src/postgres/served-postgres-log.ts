@@ -18,7 +18,10 @@ export class ServedPostgresLog extends ReopenableLog {
   readonly #options: ServedPostgresLogOptions
   readonly #totals = { commits: 0, appendedEvents: 0, appendedBytes: 0 }
   #progress: LogProgress
-  /** The calls of `confirm` have numbers, because an earlier one may get its answer later. */
+  /**
+   * The calls of `confirm` have numbers, because an earlier one may get its response later, and must not overwrite a
+   * newer result.
+   */
   #asked = 0
   #answered = 0
 

@@ -1,4 +1,12 @@
-/** Answers the requests of HTTP workers from the database, so that each request may reach another server. */
+/**
+ * Answers the requests of HTTP workers from the database, so that each request may reach another server.
+ *
+ * A *take* is a request for events. A *step* is one call to the database, which stores a worker's acks and other
+ * actions, and leases events for its `demand`: `wanted` events to start now, and `ahead` more to prefetch. A worker
+ * without a name is shared by all programs that ask with the same options. A named worker belongs to one program, which
+ * may number its takes. The step passes that number as `turn` in its `claim`, so that a delayed request gets no events
+ * after a later one has come.
+ */
 import { createHash, randomUUID } from 'node:crypto'
 import { type Clock, isGoetheError } from '@goethe/core'
 import { abortedError, onAbort } from '@goethe/core/internal'
@@ -15,7 +23,7 @@ import type {
 import { isOwnedBy, isStreamed, remoteAction } from './stored-workers.js'
 import { WaitingWorkers } from './waiting-workers.js'
 
-const nothing = { wanted: 0, ahead: 0 }
+const noDemand = { wanted: 0, ahead: 0 }
 
 export class StoredPolledWorkers implements PolledWorkers {
   readonly #workers: RemoteWorkers
@@ -56,7 +64,7 @@ export class StoredPolledWorkers implements PolledWorkers {
   async cancel(polled: PolledWorker, turn: number, received: string): Promise<void> {
     polled.check()
     const worker = await this.#open(polled, turn, AbortSignal.abort())
-    await worker?.step({ demand: nothing, claim: { turn, received: numberIn(received, worker) } })
+    await worker?.step({ demand: noDemand, claim: { turn, received: numberIn(received, worker) } })
   }
 
   act(caller: Identity, tokens: readonly string[], action: DeliveryAction): Promise<string[]> {
@@ -90,10 +98,11 @@ export class StoredPolledWorkers implements PolledWorkers {
     const worker = await this.#open(polled, take.number, signal, warnings, take.prefetches)
     if (worker === undefined) return { deliveries: [], warnings }
     const { max, number: turn } = take
-    // A client that numbers its takes abandons the open one when it closes, and only this take has the warnings of the start.
+    // A client that numbers its takes abandons the open one when it closes, and only this take has the warnings from
+    // the opening of the worker. So it must not wait for events.
     const mustAnswerNow = turn !== undefined && warnings.length > 0
     const isShared = polled.name === undefined
-    // By default, the program of a named worker waits for the first event, and takes the others ahead.
+    // By default, the program of a named worker waits for the first event, and prefetches the others.
     const wanted = isShared || take.startsAll ? max : 1
     // A plain worker numbers no takes, and asks for as many events as it can start.
     const mayPrefetch = take.prefetches === true && worker.stored.definition.tellsBegun === true
@@ -108,13 +117,16 @@ export class StoredPolledWorkers implements PolledWorkers {
     let outcome = await worker.step({ demand, claim }).catch((error: unknown) => {
       if (!isSharedAndFenced(worker, error)) throw error
     })
-    // A reader has had the cursor since the last request, which may be long ago. This one begins a new worker.
+    // The shared worker is fenced: a reader has taken the cursor since the last request, which may be long ago. This
+    // request begins a new worker.
     if (outcome === undefined) return this.#take(polled, take, signal)
+    // `isHolder` turns false when the worker leaves or a later take claims it. `rest` waits until a step may find
+    // events.
     while (outcome.isHolder && outcome.deliveries.length === 0) {
       if (!mustAnswerNow) await worker.rest(demand, signal)
       if (mustAnswerNow || signal.aborted) {
-        // Nobody waits any more, so the limit must keep no place for this worker.
-        if (polled.options.limit) await worker.step({ demand: nothing })
+        // Nobody waits any more, so the limit must keep no slot for this worker.
+        if (polled.options.limit) await worker.step({ demand: noDemand })
         break
       }
       outcome = await worker.step({ demand })

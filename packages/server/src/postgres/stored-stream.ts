@@ -1,6 +1,10 @@
 /**
- * Serves a Consume stream whose worker is in the database. If the stream breaks or this server ends, the program continues
- * at any server, and keeps its deliveries.
+ * Serves a Consume stream whose worker is in the database. If the stream breaks or this server ends, the program
+ * continues at any server, and keeps its deliveries.
+ *
+ * Two loops run side by side. One reads the program's commands into a `StreamLedger`. The other runs *steps*: each is
+ * one call to the database, which stores the gathered acks and other actions, and leases new events. Between steps, it
+ * waits in `worker.rest` until there is new work.
  */
 import { randomUUID } from 'node:crypto'
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
@@ -22,15 +26,15 @@ export async function serveStoredStream(
   const { caller, open } = stream
   const onWarning = (message: string): void => {
     stream.options.onWarning?.(message)
-    void tell(stream, { warnings: [message] })
+    void sendReport(stream, { warnings: [message] })
   }
   const found = await workers.find(open.instance, onWarning)
-  const known = found !== undefined && continues(stream, found) ? found : undefined
-  const id = known?.stored.id ?? randomUUID()
+  const continued = found !== undefined && continues(stream, found) ? found : undefined
+  const id = continued?.stored.id ?? randomUUID()
   const { topic, consumer, tellsBegun } = open
-  await tell(stream, {
+  await sendReport(stream, {
     instance: id,
-    settlements: known === undefined && open.instance !== '' ? refusalsOf(stream.first) : [],
+    settlements: continued === undefined && open.instance !== '' ? refusalsOf(stream.first) : [],
     countsBegun: tellsBegun,
     selects: open.match.length > 0 || open.orderBy !== '',
     knowsPermanent: true,
@@ -45,8 +49,10 @@ export async function serveStoredStream(
     tellsBegun,
     options: { ...stream.options, onWarning },
   }
-  const served = new StoredStream(stream, clock, known !== undefined)
-  await served.run(known ?? (await workers.open({ id, instance: id }, definition, served.ended)))
+  const served = new StoredStream(stream, clock, continued !== undefined)
+  await served.run(
+    continued ?? (await workers.open({ id, instance: id }, definition, served.ended)),
+  )
 }
 
 function continues({ caller, open }: WorkerStream, worker: RemoteWorker): boolean {
@@ -67,8 +73,8 @@ function refusalsOf({
   return numbers.length === 0 ? [] : [{ numbers, error: deliveryEndedError() }]
 }
 
-/** The reading of the commands notices a broken stream. */
-function tell({ send }: WorkerStream, report: Partial<ConsumeReport>): Promise<void> {
+/** Ignores a failure, because the loop that reads the commands notices a broken stream. */
+function sendReport({ send }: WorkerStream, report: Partial<ConsumeReport>): Promise<void> {
   return send({ instance: '', deliveries: [], settlements: [], ...report }).catch(() => undefined)
 }
 
@@ -77,9 +83,11 @@ class StoredStream {
   readonly #clock: Clock
   readonly #ledger: StreamLedger
   readonly #ending = new AbortController()
+  /** Goes with the first step only. It takes the worker over from any earlier stream. */
   #claim: Step['claim']
+  /** Ends the wait between two steps. */
   #resting: AbortController | undefined
-  /** Lets the reading go on, which pauses while too many actions wait. */
+  /** Resumes the reading of commands, which pauses while too many actions wait for a step. */
   #onStep: (() => void) | undefined
   #ping: number | undefined
   /** Set once the program has said that it leaves: the last delivery that it has received. */
@@ -170,7 +178,7 @@ class StoredStream {
     const report = { pong, ...this.#ledger.reportOf(step, outcome) }
     const { recall, counted, deliveries, settlements } = report
     if (pong || recall || counted || deliveries.length + settlements.length > 0)
-      await tell(this.#stream, report)
+      await sendReport(this.#stream, report)
   }
 
   async #rest(worker: RemoteWorker): Promise<void> {

@@ -1,4 +1,9 @@
-/** Keeps count for one Consume stream: it gathers commands into steps, and turns their outcomes into reports. */
+/**
+ * The bookkeeping of one Consume stream whose worker is in PostgreSQL. It gathers the program's commands into *steps*,
+ * and turns their outcomes into reports. A step is one call to the database, which stores acks and other actions, and
+ * leases new events. Deliveries have ascending numbers, so most of the state is the highest number that has reached
+ * some stage.
+ */
 import { deliveryEndedError } from '@goethe/core/internal'
 import type { RemoteAction, Step, StepOutcome } from '@goethe/postgres/served'
 import type { ConsumeCommand, ConsumeReport, messages } from '@goethe/protocol'
@@ -14,22 +19,28 @@ export class StreamLedger {
   begunTo = 0
   readonly #open: messages.ConsumeOpen
   #actions = new Map<number, RemoteAction>()
+  /** How many more deliveries the program has allowed the server to send. */
   #credit = 0
   /** The program waits for all deliveries up to this number. */
   #awaitedTo = 0
   #lastSent: number
   /** True while the worker may have deliveries from an earlier stream that the program has not got. */
   #resends: boolean
-  /** The last delivery whose attempt the log counts only when it hears of its begin. */
-  #lastAhead: number
-  /** The last delivery for whose count the program may wait, and the last one that this stream has confirmed. */
+  /** The last prefetched delivery. The log counts its attempt only when it hears that the program has begun it. */
+  #lastPrefetched: number
+  /**
+   * The last delivery that is its event's final attempt. The program begins it only once a report says that it is
+   * counted.
+   */
   #lastToCount: number
+  /** This stream has reported the attempts up to this number as counted. */
   #countedTo = 0
   /**
    * The numbers of deliveries that an earlier stream has sent, and that have ended without reaching the program. The program
    * counts without them until it has got a later one.
    */
   #gap = { size: 0, end: 0 }
+  /** The deliveries that the worker had after the last step. One that vanishes without an action is lost. */
   #held: readonly number[] = []
 
   /** With `isContinued`, the worker has had earlier streams. */
@@ -37,7 +48,7 @@ export class StreamLedger {
     const received = isContinued ? Number(open.received) : 0
     this.#open = open
     this.#resends = isContinued
-    this.#lastSent = this.#lastAhead = this.#lastToCount = received
+    this.#lastSent = this.#lastPrefetched = this.#lastToCount = received
     if (!open.tellsBegun) this.begunTo = received
   }
 
@@ -45,6 +56,7 @@ export class StreamLedger {
     return this.#actions.size
   }
 
+  /** Splits the credit into the events that the program waits for (`wanted`) and those that it prefetches (`ahead`). */
   get demand(): NonNullable<Step['demand']> {
     const credit = Math.min(this.#credit, deliveriesMax)
     const awaited = this.#open.tellsBegun
@@ -62,7 +74,7 @@ export class StreamLedger {
       this.#act(nack.number, remoteAction({ action: nack.postpone ? 'postpone' : 'nack', ...nack }))
     for (const number of command.releases) this.#act(number, { action: 'release' })
     this.isDue ||=
-      begun > this.begunTo && Math.max(this.#lastAhead, this.#lastToCount) > this.begunTo
+      begun > this.begunTo && Math.max(this.#lastPrefetched, this.#lastToCount) > this.begunTo
     this.begunTo = Math.max(this.begunTo, Math.min(begun, this.#lastSent))
     if (this.begunTo > this.#gap.end) this.#gap.size = 0
     this.#awaitedTo = Math.max(this.#awaitedTo, awaited)
@@ -88,9 +100,11 @@ export class StreamLedger {
   reportOf({ actions = new Map(), begunTo = 0 }: Step, outcome: StepOutcome): ConsumeReport {
     const { deliveries, isPaused } = outcome
     this.#noteSent(outcome)
-    this.#lastAhead = deliveries.findLast(({ isBegun }) => !isBegun)?.number ?? this.#lastAhead
+    this.#lastPrefetched =
+      deliveries.findLast(({ isBegun }) => !isBegun)?.number ?? this.#lastPrefetched
     const { tellsBegun } = this.#open
-    // The lease has counted a last attempt. But if its worker is lost, the server takes back what it has not heard of.
+    // The lease has already counted a final attempt. But if the worker is lost, the server takes back the attempts that
+    // it does not know to have begun. So the program waits for this confirmation.
     const confirms = tellsBegun && begunTo > this.#countedTo && this.#lastToCount > this.#countedTo
     if (confirms) this.#countedTo = begunTo
     this.#lastToCount = deliveries.findLast(({ isLast }) => isLast)?.number ?? this.#lastToCount

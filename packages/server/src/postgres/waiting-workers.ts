@@ -1,6 +1,9 @@
 import { polledWorkersMax, tooManyPolledWorkers } from '../consume/polled-workers-limit.js'
 
-/** Counts the HTTP workers whose takes are open at this server. Between its requests, a worker is only in the database. */
+/**
+ * Counts the HTTP workers whose takes (requests for events) are open at this server. Between its requests, a worker is
+ * only in the database.
+ */
 export class WaitingWorkers {
   /** The number of open takes, by the instance of their worker. */
   readonly #takes = new Map<string, number>()

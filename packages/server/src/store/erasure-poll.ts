@@ -4,7 +4,10 @@ import type { ServedLog } from './served-log.js'
 
 const pollMs = 1000
 
-/** `upTo` comes from the answer before, or is 0n. With it, later erasures cannot keep a caller waiting. */
+/**
+ * Waits briefly for the erasures that were pending when the log's last id was `upTo`. The first request passes 0n, and
+ * each later one the `upTo` of the response before. So later erasures cannot keep a caller waiting.
+ */
 export async function pollErasure(
   log: ServedLog,
   upTo: bigint,

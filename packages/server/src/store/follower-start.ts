@@ -1,13 +1,17 @@
+/**
+ * A read with `follow` can start at the end of the log, or at a time. The server turns such a start into an id and
+ * sends it to the client. A client that reconnects continues from that id, because a second search could skip events.
+ */
 import type { Clock, ReadOptions, ReadTopics, TimeInput } from '@goethe/core'
 import { checkReadTopics, exactTime, followsFromTime, startOfTime } from '@goethe/core/internal'
 import type { ServedLog } from './served-log.js'
 
-/** Whether the start of a read depends on where the log ends. A client that reconnects must not search for it again. */
-export function followsFromPlace(options: ReadOptions): boolean {
+/** Whether a read follows the log from a start that depends on where the log ends now. */
+export function followsFromMovingStart(options: ReadOptions): boolean {
   return options.follow === true && (options.from === 'end' || followsFromTime(options))
 }
 
-/** For a read that `followsFromPlace`: the id after which it begins. */
+/** For a read that `followsFromMovingStart`: the id after which it begins. */
 export async function idBeforeFollower(
   log: ServedLog,
   clock: Clock,

@@ -11,11 +11,11 @@ export async function givenLevelStore(log: EventLog, { metrics }: StoreParts): P
   await log.topics({ limit: 1 })
   let isClosed = false
   const onCommit = (commit: Commit): void => metrics.commit(commit)
-  const leave = (): void => {
+  const detach = (): void => {
     isClosed = true
-    log.off('commit', onCommit).off('close', leave)
+    log.off('commit', onCommit).off('close', detach)
   }
-  log.on('commit', onCommit).on('close', leave)
+  log.on('commit', onCommit).on('close', detach)
   return {
     log,
     // The log itself refuses what it cannot write, and says why.
@@ -31,6 +31,6 @@ export async function givenLevelStore(log: EventLog, { metrics }: StoreParts): P
     get isBucketFailing() {
       return log.bucket?.status().error !== undefined
     },
-    close: async () => leave(),
+    close: async () => detach(),
   }
 }

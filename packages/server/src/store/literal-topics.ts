@@ -1,9 +1,15 @@
+/**
+ * Turns off the check for wildcards in the log that a server serves. The API takes 'order-*' for the name of one topic,
+ * so it rejects such a name if the program seems to have meant a pattern. A program avoids that check with a list of
+ * one name, ['order-*']. A request does not tell the two forms apart, so the client makes the check, and the server
+ * must not make it again.
+ */
 import { literally } from '@goethe/core/internal'
 import type { ServedLog } from './served-log.js'
 
 /**
- * Returns a log that takes a name such as 'order-*' as it is, in the calls that accept a list. A client checks such a name
- * itself, because its request does not tell whether the program has passed a list. The methods of `log` must be bound.
+ * Wraps the methods that accept a list of topics. `literally` puts a name with '*' into a list of one. All other
+ * methods are inherited from `log`, so they must be bound.
  */
 export function withLiteralTopics(log: ServedLog): ServedLog {
   const literal: Partial<ServedLog> = {

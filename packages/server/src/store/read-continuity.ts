@@ -1,7 +1,8 @@
 /**
- * A writer that is cut off from its bucket stores events beside its successor. A reader that has seen them would
- * continue after their ids, and skip the successor's earlier events. So a read tells its client the point of the
- * events that it sends, and the client passes the last point when it continues.
+ * Keeps a client from skipping events when the writer of a bucket is replaced. A writer that is cut off from its bucket
+ * goes on storing events, which its successor never gets. A reader that has seen them would continue after their ids,
+ * and skip the successor's events with lower ids. So a read sends a point of the log's history with its events. The
+ * client passes its last point when it continues, and the server checks that its own history includes it.
  */
 import {
   type Clock,
@@ -28,7 +29,7 @@ interface ContinuedRead {
   readonly point: string | undefined
 }
 
-/** How often a quiet read looks whether the log has grown. */
+/** How often a read that waits for events checks whether the log has grown. */
 const watchMs = 1000
 
 /** Undefined unless another writer can replace this log's. A cluster never takes back what a reader has seen. */
@@ -47,11 +48,16 @@ export class Continuity {
   readonly #log: ServedLog
   readonly #server: Server
   readonly #read: ContinuedRead
-  /** Set until a check has seen the log reach its id. Before that, a replica can still get earlier events. */
+  /**
+   * The client's point, until a check has seen the log reach its id. Before that, a replica can still get earlier
+   * events.
+   */
   #point: string | undefined
   /** The log's last id at the last check. */
   #checkedId: bigint | undefined
-  /** The ids of a period need not ascend, and a point must cover all events that were sent. */
+  /**
+   * A read by time (`since`, `until`) need not return ascending ids, and a point must cover all events that were sent.
+   */
   #highestId = 0n
 
   constructor(log: ServedLog, server: Server, read: ContinuedRead) {
@@ -72,7 +78,7 @@ export class Continuity {
     if (lastId >= pointOfText(point)!.lastId) this.#point = undefined
   }
 
-  /** Call it before events are sent, with the highest of their ids. */
+  /** Returns the point to send with events. Call it before they are sent, with the highest of their ids. */
   async pointOf(id: bigint): Promise<string> {
     await this.check()
     if (id > this.#highestId) this.#highestId = id
@@ -85,10 +91,10 @@ export class Continuity {
     let stopTimer: (() => void) | undefined
     const wait = (): void => {
       if (isStopped || this.#point === undefined) return
-      const look = (): void => void this.check().then(wait, onFailure)
-      stopTimer = this.#server.clock.setTimer(look, watchMs, 'background')
+      const poll = (): void => void this.check().then(wait, onFailure)
+      stopTimer = this.#server.clock.setTimer(poll, watchMs, 'background')
     }
-    // The next look retries after any other failure.
+    // The next poll retries after any other failure.
     const onFailure = (error: unknown): void => {
       if (isGoetheError(error, 'GOETHE_DIVERGED')) onError(error)
       else wait()

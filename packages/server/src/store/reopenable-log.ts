@@ -1,3 +1,7 @@
+/**
+ * A stable object in front of a log that the server can replace, as it does after a failed write. The services keep
+ * this object, and each call goes to the log that is open at that moment.
+ */
 import type {
   AppendAllOptions,
   AppendEntry,

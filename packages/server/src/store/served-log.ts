@@ -61,7 +61,7 @@ export interface ServedLog extends EventLogApi {
 export interface BlockReader<Event = LogEvent> extends DisposableReader<Event> {
   /** @internal The ranges of a log in PostgreSQL may have no block. */
   blocks(): AsyncIterableIterator<AnyRange[]>
-  /** @internal See `Reader.hasTornBlocks`. */
+  /** @internal Set when `blocks` ends: true if a concurrent trim may have left a gap in its result. */
   readonly hasTornBlocks?: boolean
 }
 
@@ -101,7 +101,10 @@ export interface ServedConsumer extends ConsumerApi {
    * does.
    */
   reserve(countMax: number): Promise<OwnDelivery[]>
-  /** With `orderBy`: says that the program is there, and for which keys it still runs handlers. */
+  /**
+   * With `orderBy` or a limit: says that the program is connected, and for which values of that option it still runs
+   * handlers.
+   */
   attend?(attendance: Attendance): void
   /** Says that the instance is about to close because the server stops, so that its program will return. */
   interrupt?(): void

@@ -9,7 +9,7 @@ import {
 } from '@goethe/core'
 import { abortedError, isPeriod, isWholeLog, logOrderKey } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { followsFromPlace, idBeforeFollower } from '../../store/follower-start.js'
+import { followsFromMovingStart, idBeforeFollower } from '../../store/follower-start.js'
 import { continuityOf } from '../../store/read-continuity.js'
 import type { ServerContext } from '../../server-context.js'
 import { noteFailedStream } from '../call/answer-errors.js'
@@ -163,7 +163,7 @@ async function read(
   // The framework would read the whole feed, only to discard it.
   if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
   let beginsAfter: bigint | undefined
-  if (followsFromPlace(options)) {
+  if (followsFromMovingStart(options)) {
     beginsAfter = await idBeforeFollower(log, context.clock, topics, { ...options, signal })
     reader = log.read(topics, { ...rest, from: { after: beginsAfter }, signal })
   } else if (options.follow === true) {
@@ -203,7 +203,7 @@ function needsEnd(options: ReadOptions, format: ReadFormat): boolean {
   const { from, until } = options
   return (
     from === 'end' ||
-    followsFromPlace(options) ||
+    followsFromMovingStart(options) ||
     (format === 'sse' && from !== undefined && until !== undefined)
   )
 }

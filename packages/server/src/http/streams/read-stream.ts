@@ -4,7 +4,7 @@ import { Readable } from 'node:stream'
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
 import {
   type LivePage,
-  type Place,
+  type StreamPosition,
   SsePages,
   type Stream,
   type Streams,
@@ -29,7 +29,7 @@ import { placeHeaders } from './stream-answers.js'
 export interface StreamRead {
   readonly stream: Stream
   /** Undefined for the present end. */
-  readonly from: Place | undefined
+  readonly from: StreamPosition | undefined
   /** The cursor that the client got last. */
   readonly cursor: string | undefined
 }

@@ -11,7 +11,7 @@ import {
   deleteStream,
   expiryOf,
   forkOf,
-  placeOf,
+  positionOf,
   producerOf,
   streamSeqOf,
   tailOf,
@@ -173,7 +173,7 @@ function writeRoutes(
       if (body.length > 0 && contentType === undefined) {
         throw invalid('A request with a body must have a Content-Type')
       }
-      const { producer, isNew, ...place } = await appendToStream(streams, locks, {
+      const { producer, isNew, ...position } = await appendToStream(streams, locks, {
         topic: topicOf(request),
         contentType: contentType ?? '',
         charset: contentTypeOf(request).charset,
@@ -185,7 +185,7 @@ function writeRoutes(
         streamSeq: streamSeqOf(headers),
         signal: call.gone,
       })
-      void placeHeaders(reply, { ...place, isUpToDate: false })
+      void placeHeaders(reply, { ...position, isUpToDate: false })
       if (producer === undefined) return reply.code(204).send()
       void reply.headers({ 'producer-epoch': producer.epoch, 'producer-seq': producer.seq })
       return reply.code(isNew ? 200 : 204).send()
@@ -217,7 +217,7 @@ function readRoutes(app: FastifyInstance, streams: Streams, context: ServerConte
       if (live !== undefined && offset === undefined) {
         throw invalid("A read with 'live' needs an offset; -1 is the beginning")
       }
-      const from = offset === 'now' ? undefined : placeOf(offset ?? '-1', 'The offset')
+      const from = offset === 'now' ? undefined : positionOf(offset ?? '-1', 'The offset')
       const stream = await streams.readable(topicOf(request), { from, consistency })
       streams.touch(stream)
       const send = live === undefined ? sendStored : live === 'sse' ? sendSse : sendPolled
