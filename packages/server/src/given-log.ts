@@ -25,7 +25,7 @@ export type WrappedLog = Pick<ServableLog, 'id' | 'status' | 'close'>
 
 type Layer = ServedLayer<ServedLog>
 
-/** @internal */
+/** @internal Returns the configuration and the dependencies with which a server starts around the given log. */
 export function prepare(
   given: ServableLog | WrappedLog,
   settings: ServeSettings,

@@ -1,4 +1,8 @@
-/** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. Dead letters have the permissions of their topic, except for appends. */
+/**
+ * Evaluates grants. A grant gives permissions on a pattern, which is a topic name, or a prefix followed by `*`. A
+ * dead-letter topic such as `jobs/dead-letters` has the permissions of its source topic `jobs`, except for appends. In
+ * the names below, "letters" are dead letters.
+ */
 import type { TopicSelector } from '@goethe/core'
 import {
   type CheckedTopics,

@@ -5,7 +5,7 @@ import { type Authorize, applicationCallers } from './auth/application-callers.j
 import type { HandlerSettings } from './config/serve-settings.js'
 import { type ServableLog, type WrappedLog, prepare } from './given-log.js'
 import { createApp, silenceMsMax } from './http/http-server.js'
-import { type Place, checkBasePath, placeOf } from './http/mounted/base-path.js'
+import { type RouteTarget, checkBasePath, routeTargetOf } from './http/mounted/base-path.js'
 import type { Exchange, ExchangeContext } from './http/mounted/exchange.js'
 import { fetchExchange } from './http/mounted/fetch-exchange.js'
 import {
@@ -90,7 +90,7 @@ export async function createHandler<Request>(
   async function answer(
     given: Request,
     { response, open }: Exchange,
-    place?: Place,
+    target?: RouteTarget,
   ): Promise<void> {
     // This comes before the routes, so that no path can miss it.
     const identity = await identify(given)
@@ -99,13 +99,13 @@ export async function createHandler<Request>(
     if (closing !== undefined) response.setHeader('connection', 'close')
     if (identity === undefined) return refuse(response, notAdmitted())
     if (closing !== undefined) return refuse(response, stoppingError())
-    if (place === undefined)
+    if (target === undefined)
       return refuse(
         response,
         new ArgumentError(`This path is not under the basePath '${base}'`),
         404,
       )
-    if ('location' in place) return void response.writeHead(302, place).end()
+    if ('location' in target) return void response.writeHead(302, target).end()
     responses.add(response)
     const { request, body } = await open()
     if (response.destroyed) return
@@ -113,26 +113,26 @@ export async function createHandler<Request>(
     // Koa begins each response with 404.
     response.statusCode = 200
     const { url } = request
-    request.url = place.url
+    request.url = target.url
     app.routing(request as IncomingMessage, response as ServerResponse)
     request.url = url
   }
 
-  function begin(given: Request, exchange: Exchange, place?: Place): void {
-    answer(given, exchange, place).catch((error: unknown) => {
+  function begin(given: Request, exchange: Exchange, target?: RouteTarget): void {
+    answer(given, exchange, target).catch((error: unknown) => {
       logger.error({ error }, 'The handler could not answer a request')
       exchange.response.destroy()
     })
   }
 
   const handle = (request: Request & AnyRequest, reply: AnyResponse, next?: () => void): void => {
-    const place = placeOf(urlsOf(request), base)
-    if (place === undefined && next !== undefined) return next()
-    begin(request, nodeExchange(request, reply, shared), place)
+    const target = routeTargetOf(urlsOf(request), base)
+    if (target === undefined && next !== undefined) return next()
+    begin(request, nodeExchange(request, reply, shared), target)
   }
   const fetch: Handler<Request>['fetch'] = async (request) => {
     const exchange = fetchExchange(request, shared)
-    begin(request, exchange, placeOf(exchange, base))
+    begin(request, exchange, routeTargetOf(exchange, base))
     return exchange.answer
   }
   const close = (): Promise<void> => (closing ??= steps.undo(config.shutdown.deadlineMs))

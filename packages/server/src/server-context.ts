@@ -46,7 +46,7 @@ export interface ServerContext {
   bucket?(): LogBucket | undefined
   /** The harmful settings that the bucket had when the server started. */
   readonly bucketWarnings?: readonly string[] | undefined
-  /** Set if the application's own HTTP server passes the requests on. */
+  /** Set for a *mounted* handler, which gets its requests from the application's own HTTP server. */
   readonly mount?: Mount | undefined
   /** Fires when the server starts to stop: streams end, and new requests are refused. */
   readonly stopping: AbortSignal

@@ -81,7 +81,7 @@ export async function startParts(
     local: withLiteralTopics(guard(store.log)),
     forwarding: withLiteralTopics(guard(store.forwardingLog ?? store.log)),
   })
-  const whole = logsWith(boundLog)
+  const unguarded = logsWith(boundLog)
   const guarded = logsWith((log) => guardOwnTopics(guardManagedCursors(wrap(log))))
   const stopping = new AbortController()
   try {
@@ -106,7 +106,7 @@ export async function startParts(
     ),
     runningCalls,
     logFor: (identity, { forward } = { forward: true }) => {
-      const logs = identity === serverItself ? whole : guarded
+      const logs = identity === serverItself ? unguarded : guarded
       return logFor(forward ? logs.forwarding : logs.local, identity)
     },
     storeState: () => store.state,
@@ -125,7 +125,7 @@ export async function startParts(
     isReplica: config.bucket.replica,
     inFlightBytes: () => admission.inFlightBytes,
   })
-  // The listeners stop at the same time, because each may need the whole deadline.
+  // The listeners stop at the same time, because each may need the unguarded deadline.
   const listeners: ServerParts['listeners'] = []
   steps.done('listeners', async (deadlineMs) => {
     stopping.abort()

@@ -26,6 +26,7 @@ export class StepStack {
     }
   }
 
+  /** Notes that a step has succeeded, and how to revert it. */
   done(name: string, undo: Undo): void {
     this.#steps.push({ name, undo })
   }

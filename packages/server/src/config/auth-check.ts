@@ -39,11 +39,11 @@ function repetitions(setting: string, field: string, values: readonly string[]):
   })
 }
 
-function patternProblems(place: string, grants: readonly { topics: string }[]): string[] {
+function patternProblems(path: string, grants: readonly { topics: string }[]): string[] {
   return grants.flatMap(({ topics }, index) => {
     if (canMatch(topics)) return []
     return [
-      `${place}.grants[${index}].topics is ${JSON.stringify(topics)}, which no topic can match: ` +
+      `${path}.grants[${index}].topics is ${JSON.stringify(topics)}, which no topic can match: ` +
         "names have 1 to 255 bytes, no ':' and no control characters",
     ]
   })

@@ -1,6 +1,8 @@
 import type { Config } from './config.js'
 
-/** No sentence repeats an address, because it may have a password. */
+/**
+ * Returns a sentence for each conflict in the bucket's settings. None repeats an address, which may have a password.
+ */
 export function bucketProblems({ bucket, durability, cluster }: Config): string[] {
   if (bucket.url === undefined) {
     const idle = {
@@ -12,12 +14,12 @@ export function bucketProblems({ bucket, durability, cluster }: Config): string[
       'bucket.takeOver is set': bucket.takeOver,
       'bucket.replica is set': bucket.replica,
     }
-    return thatHold(idle).map((what) => `${what} without bucket.url: name the bucket too`)
+    return trueSentences(idle).map((what) => `${what} without bucket.url: name the bucket too`)
   }
   const { url, endpoint, takeOver, replica } = bucket
   const isMember = cluster.mode !== 'none'
   const credentials = 'Credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'
-  return thatHold({
+  return trueSentences({
     [`bucket.url must be s3://BUCKET/PREFIX or file:///DIRECTORY. ${credentials}`]:
       !/^(s3:\/\/\w[\w./=+-]*|file:\/\/\/.+)$/.test(url),
     [`bucket.endpoint must be an address such as https://host:9000. ${credentials}`]:
@@ -31,6 +33,6 @@ export function bucketProblems({ bucket, durability, cluster }: Config): string[
   })
 }
 
-function thatHold(sentences: Record<string, boolean>): string[] {
+function trueSentences(sentences: Record<string, boolean>): string[] {
   return Object.keys(sentences).filter((sentence) => sentences[sentence])
 }

@@ -8,7 +8,7 @@ export function clusterProblems(config: Config): string[] {
   const { cluster, durability } = config
   if (cluster.mode === 'none') return []
   return [
-    ...acquaintanceProblems(config),
+    ...memberSecurityProblems(config),
     ...(durability !== 'os'
       ? []
       : [
@@ -27,7 +27,7 @@ export function fewestInSync({ mode, peers }: Config['cluster']): number {
   return mode === 'static' ? Math.floor(peers.length / 2) + 1 : 1
 }
 
-function acquaintanceProblems({ cluster, insecure }: Config): string[] {
+function memberSecurityProblems({ cluster, insecure }: Config): string[] {
   const { secretFile, tlsCa, tlsCert, tlsKey, peerHost } = cluster
   const problems: string[] = []
   const tlsFiles = [tlsCa, tlsCert, tlsKey].filter((path) => path !== undefined)

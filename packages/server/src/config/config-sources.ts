@@ -138,7 +138,7 @@ function fileValues(
 function objectValues(
   table: readonly Setting[],
   root: object,
-  placeOf: (path: readonly string[]) => string,
+  locationOf: (path: readonly string[]) => string,
   problems: string[],
 ): Found {
   const found: Found = []
@@ -147,17 +147,17 @@ function objectValues(
       if (value === undefined) continue
       const here = [...path, name]
       const key = here.join('.')
-      const place = placeOf(here)
+      const location = locationOf(here)
       if (table.some((one) => one.key === key)) {
         // Ignores a key without a value, as in a file whose values are commented out.
-        if (value !== null) found.push([key, { value, source: `'${key}' in ${place}` }])
+        if (value !== null) found.push([key, { value, source: `'${key}' in ${location}` }])
       } else if (!table.some((one) => one.key.startsWith(`${key}.`))) {
         problems.push(
           unknown(
             'setting',
             key,
             table.map((one) => one.key),
-            place,
+            location,
           ),
         )
       } else if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
@@ -165,7 +165,7 @@ function objectValues(
       } else if (value !== null) {
         const inner = table.filter((one) => one.key.startsWith(`${key}.`)).map((one) => one.key)
         problems.push(
-          `'${key}' in ${place} has no value of its own; it contains ${inner.join(', ')}`,
+          `'${key}' in ${location} has no value of its own; it contains ${inner.join(', ')}`,
         )
       }
     }
@@ -174,9 +174,9 @@ function objectValues(
   return found
 }
 
-function unknown(what: string, name: string, known: readonly string[], place = ''): string {
+function unknown(what: string, name: string, known: readonly string[], location = ''): string {
   const suggestion = nearest(name, known)
-  const where = place === '' ? '' : ` in ${place}`
+  const where = location === '' ? '' : ` in ${location}`
   const hint = suggestion === undefined ? '' : `; did you mean ${quote(suggestion)}?`
   return `There is no ${what} ${quote(name)}${where}${hint}`
 }

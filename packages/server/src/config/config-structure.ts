@@ -23,8 +23,8 @@ export function structureProblems(
   value: unknown,
   issue: z.core.$ZodIssue,
 ): string[] {
-  const place = placeText(issue.path)
-  const prefix = place === '' ? '' : `at ${place} `
+  const location = pathText(issue.path)
+  const prefix = location === '' ? '' : `at ${location} `
   if (issue.code === 'unrecognized_keys') {
     const known = knownKeys(schema, issue.path)
     return issue.keys.map((key) => {
@@ -37,14 +37,14 @@ export function structureProblems(
   const found = issue.path.reduce<unknown>((at, part) => {
     return (at as Record<PropertyKey, unknown> | undefined)?.[part]
   }, value)
-  if (place === '') return [`is ${typeText(found)}, but should be ${expected}`]
+  if (location === '') return [`is ${typeText(found)}, but should be ${expected}`]
   return [
     `${prefix}is ${foundText(issue, found)}, but should be ${wantedText(issue)}; the setting is ${expected}`,
   ]
 }
 
 /** Formats a path, such as `[0].grants[1].topics`. */
-function placeText(path: readonly PropertyKey[]): string {
+function pathText(path: readonly PropertyKey[]): string {
   const parts = path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`))
   return parts.join('').replace(/^\./, '')
 }

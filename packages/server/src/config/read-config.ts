@@ -20,11 +20,11 @@ export function readConfig(sources: ConfigSources = {}): Config {
   for (const setting of settings()) {
     const raw = values.get(setting.key)
     if (raw === undefined) {
-      place(config, setting.key, structuredClone(setting.default))
+      setValue(config, setting.key, structuredClone(setting.default))
       continue
     }
     const parsed = parseValue(setting.kind, raw.value)
-    if ('value' in parsed) place(config, setting.key, parsed.value)
+    if ('value' in parsed) setValue(config, setting.key, parsed.value)
     else {
       // Sizes and times show their notation; for other numbers, the default serves as an example.
       const example =
@@ -43,7 +43,7 @@ export function defaultConfig(changes: ConfigSources['flags'] = {}): Config {
   return readConfig({ flags: changes })
 }
 
-function place(config: Record<string, unknown>, key: string, value: unknown): void {
+function setValue(config: Record<string, unknown>, key: string, value: unknown): void {
   const parts = key.split('.')
   const last = parts.pop()!
   const parent = parts.reduce((at, part) => {

@@ -112,7 +112,7 @@ export async function createApp(
   // Responses are already text. Their schemas are only documentation.
   app.setSerializerCompiler(() => (value) => JSON.stringify(value))
   answerErrors(app, context)
-  leaveWhenStopping(app, context)
+  closeConnectionsWhenStopping(app, context)
   discardUnreadBodies(app, context)
   trackCalls(app, context)
   refuseManyFields(app)
@@ -253,7 +253,7 @@ const openapi = {
  * Closes connections after their response. An open idle connection would keep the server from
  * stopping.
  */
-function leaveWhenStopping(app: FastifyInstance, { stopping }: ServerContext): void {
+function closeConnectionsWhenStopping(app: FastifyInstance, { stopping }: ServerContext): void {
   app.addHook('onSend', async (_request, reply) => {
     if (stopping.aborted) void reply.header('connection', 'close')
   })

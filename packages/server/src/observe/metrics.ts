@@ -20,7 +20,7 @@ const durationBuckets = [
   0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10,
 ]
 
-/** Commits are counted together, because their answers would wait for that. */
+/** Commits are added to the metrics in batches of this size, or at a scrape, so that responses do not wait for that. */
 const uncountedMax = 256
 
 let ofProcess: Registry | undefined

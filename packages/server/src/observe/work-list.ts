@@ -95,8 +95,8 @@ async function allCursors(log: BasicLogApi): Promise<Omit<Work, 'projections'>> 
   const cursors: CursorDescription[] = []
   let further: CursorCounts | undefined
   for (let after: CursorDescription | undefined; ;) {
-    const place = after && { topic: after.topic, consumer: after.consumer }
-    const page = await log.cursors({ limit: namedCursorsMax, after: place })
+    const pageStart = after && { topic: after.topic, consumer: after.consumer }
+    const page = await log.cursors({ limit: namedCursorsMax, after: pageStart })
     for (const cursor of page) {
       // That cursor notes which dead letters went back, so its lag is not work that waits.
       if (cursor.consumer === replayConsumer) continue

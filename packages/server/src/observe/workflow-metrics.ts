@@ -1,4 +1,7 @@
-/** The failed and the held runs of workflows. No cursor counts them, so the server reads them from their journals. */
+/**
+ * Metrics of workflow runs that have failed, or that are *held*, which means that no worker can continue them. No
+ * cursor counts them, so the server reads them from their journals.
+ */
 import type { BasicLogApi, CursorDescription } from '@goethe/core'
 import { Gauge, type Registry } from 'prom-client'
 
@@ -15,7 +18,7 @@ export interface JournalFailures {
 /** Each journal costs a scrape up to a few hundred reads. */
 const journalsMax = 100
 
-/** Workers hold each journal with the cursor 'keeper'. */
+/** Finds the journals by the cursor 'keeper', with which workflow workers protect each journal against trims. */
 export async function failuresOfJournals(
   log: BasicLogApi,
   cursors: readonly CursorDescription[],

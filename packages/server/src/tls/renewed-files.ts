@@ -27,19 +27,19 @@ export class RenewedFiles<Files extends object> {
   readonly #listeners = new Set<(files: Files) => void>()
   #files: Files
   #problem: string | undefined
-  readonly #looks: RepeatedCheck
+  readonly #checks: RepeatedCheck
 
   /** `files` are the present ones. */
   constructor(options: RenewedFilesOptions<Files>, files: Files) {
     this.#options = options
     this.#files = files
     const { clock } = options
-    this.#looks = new RepeatedCheck({
+    this.#checks = new RepeatedCheck({
       clock,
       intervalMs: checkIntervalMs,
       check: () => this.#check(),
     })
-    this.#looks.start()
+    this.#checks.start()
   }
 
   /** The files for new connections. */
@@ -55,11 +55,11 @@ export class RenewedFiles<Files extends object> {
 
   /** Checks the files now. Invalid files have no effect except for a log message. */
   check(): Promise<void> {
-    return this.#looks.now()
+    return this.#checks.now()
   }
 
   stop(): Promise<void> {
-    return this.#looks.stop()
+    return this.#checks.stop()
   }
 
   async #check(): Promise<void> {

@@ -116,7 +116,10 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
 type Entry = AppendEntry &
   ReturnType<typeof conditionsOfEntry> & { payloads: ReturnType<typeof eventOfJson>[] }
 
-/** Errors name the place of an event, behind `path`. */
+/**
+ * An error names the event by its path in the body, which begins with `path`. `spend` counts the memory of parsed
+ * items.
+ */
 function entriesOf({ entries }: AppendJson, path: string, now: bigint, spend: Spend): Entry[] {
   const parsed = entries.map(({ topic, events, schedule, unschedule, ...conditions }, entry) => ({
     topic,

@@ -73,7 +73,8 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
       if (events.length === 0) return reply.code(204).send()
       spend(costOfTimesAndKeys(events, conditions.time))
       const areCloudEvents = !query.raw && hasCloudEvents(headers, query.onlyData === true)
-      // Release 0.14 stores CloudEvents under the header, so they still need it.
+      // Events with keys normally make the header Idempotency-Key needless. But release 0.14 stores CloudEvents under
+      // that header and not under their keys, so this hides their keys from `idempotencyKeyOf`.
       const entry = { ...conditions, payloads: areCloudEvents ? [] : events }
       const options = {
         idempotencyKey: idempotencyKeyOf(headers, [entry]),

@@ -42,7 +42,10 @@ export async function appendSeries(
   return outcomes
 }
 
-/** If the topic lacks expected events, later appends may add them. A retry after a lost response would then succeed. */
+/**
+ * Whether a retry of the append would conflict again. That is not certain if the topic lacks events that the append
+ * expects: later appends of the series may add them, and a retry after a lost response would then succeed.
+ */
 function isLastingConflict(error: unknown, { entries }: Append): boolean {
   if (!isGoetheError(error, 'GOETHE_CONFLICT')) return false
   const { topic, lastId = 0n, lastSequence } = error.details

@@ -43,16 +43,19 @@ export function eventsOfBody(
   if (cloudEvents !== undefined) return cloudEvents
   const { type, charset } = contentTypeOf({ headers })
   if (lineTypes.has(type))
-    return some(eventsOfLines(textOfBody(body, 'The body', charset), now, spend))
+    return atLeastOne(eventsOfLines(textOfBody(body, 'The body', charset), now, spend))
   if (type === 'application/json') {
     const text = textOfBody(body, 'The body', charset)
-    if (checkJsonText(text, 'The body')) return some(eventsOfList(text, now, spend))
+    if (checkJsonText(text, 'The body')) return atLeastOne(eventsOfList(text, now, spend))
     if (!hasLabels) refuseEnvelope(text)
   }
   if (defaultTypes.has(type) && !hasLabels) refuseUndeclaredEvents(body)
   return isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
 }
 
+/**
+ * Refuses a payload that looks like the description of an event, because its sender has probably forgotten the list.
+ */
 function refuseEnvelope(json: string): void {
   const problem = envelopeProblem(json)
   if (problem === undefined) return
@@ -88,14 +91,14 @@ function eventsOfLines(text: string, now: bigint, spend: Spend): (Uint8Array | N
     const isBlank = /^[ \t\r]*$/.test(line)
     spend(isBlank ? itemCosts.value : itemCosts.event)
     if (isBlank) continue
-    const place = `Line ${number}`
-    checkJsonText(line, place)
-    found.push(eventOfJson(line, place, now, spend))
+    const where = `Line ${number}`
+    checkJsonText(line, where)
+    found.push(eventOfJson(line, where, now, spend))
   }
   return found
 }
 
-function some<Event>(found: Event[]): Event[] {
+function atLeastOne<Event>(found: Event[]): Event[] {
   if (found.length > 0) return found
   throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'The body contains no event; send at least one')
 }

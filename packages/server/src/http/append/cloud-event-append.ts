@@ -22,7 +22,8 @@ export async function appendCloudEvents(
 ): Promise<Receipt> {
   const events =
     options.time === undefined ? given : given.map((event) => ({ ...event, time: undefined }))
-  // Keys exclude a producer, and the log would refuse the sender's next sequence if it missed this one.
+  // An append cannot have both keys and a producer. The producer wins, because the log would refuse the sender's next
+  // sequence if it missed this one.
   if (options.producer !== undefined) return log.append(topic, events.map(withoutKey), options)
   const first = await firstReceipt(log, topic, events, options)
   if (first !== undefined) return first
@@ -63,6 +64,7 @@ async function firstReceipt(
   { idempotencyKey, signal }: AppendOptions,
 ): Promise<Receipt | undefined> {
   if (idempotencyKey === undefined) return undefined
+  // An append without events only looks up the receipt of the idempotency key.
   const { count } = await log.append(topic, [], { idempotencyKey, signal })
   if (count === 0) return undefined
   // This appends nothing, because no topic has this sequence. The log compares a retry before it looks at the condition.

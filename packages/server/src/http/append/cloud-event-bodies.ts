@@ -66,29 +66,29 @@ function eventsOfBatch(text: string, now: bigint, spend: Spend, onlyData: boolea
     throw invalid('A batch of CloudEvents must be a JSON array')
   }
   return elementsOfJson(text, () => spend(itemCosts.described)).map((element, index) => {
-    const place = `The event [${index}]`
+    const where = `The event [${index}]`
     if (!element.startsWith('{')) {
-      throw invalid(`${place} is not a CloudEvent, because it is not an object`)
+      throw invalid(`${where} is not a CloudEvent, because it is not an object`)
     }
     const json = encoder.encode(compactJson(element))
-    const event = withRemedy(() => eventOfJson(json, place, now, onlyData))
+    const event = withRemedy(() => eventOfJson(json, where, now, onlyData))
     const { tags = [], metadata = {} } = event
     spend(itemCosts.value * (tags.length + Object.keys(metadata).length))
     return event
   })
 }
 
-function eventOfJson(body: Uint8Array, place: string, now: bigint, onlyData: boolean): NewEvent {
-  const text = textOfBody(body, place)
-  checkJsonText(text, place)
-  const event = cloudEventOfJson(text, place)
+function eventOfJson(body: Uint8Array, where: string, now: bigint, onlyData: boolean): NewEvent {
+  const text = textOfBody(body, where)
+  checkJsonText(text, where)
+  const event = cloudEventOfJson(text, where)
   const { attributes, bytes } = withBytes(event)
-  if (onlyData) return checkedEvent(eventOfCloudEvent(attributes, bytes, bytes, now), place)
+  if (onlyData) return checkedEvent(eventOfCloudEvent(attributes, bytes, bytes, now), where)
   const ofWhole = new Map(event.attributes).set('datacontenttype', cloudEventType)
-  return checkedEvent(eventOfCloudEvent(ofWhole, body, bytes, now), place)
+  return checkedEvent(eventOfCloudEvent(ofWhole, body, bytes, now), where)
 }
 
-/** Adds the way on to the error for an invalid CloudEvent. */
+/** Adds a remedy to the error for an invalid CloudEvent. */
 function withRemedy(read: () => NewEvent): NewEvent {
   try {
     return read()

@@ -15,16 +15,16 @@ export interface ScheduleJson extends Recurrence {
   unless?: ConflictJson
 }
 
-/** `place` names the event for errors. Throws GOETHE_INVALID_ARGUMENT. */
+/** `where` names the event for errors. Throws GOETHE_INVALID_ARGUMENT. */
 export function scheduleOfJson(
   { event, at, unless, ...others }: ScheduleJson,
-  place: string,
+  where: string,
   now: bigint,
   spend: Spend,
 ): ScheduleEntry {
   return {
     ...others,
-    event: eventOfJson(event, place, now, spend),
+    event: eventOfJson(event, where, now, spend),
     // Rounded up, so that the event is never early.
     at:
       at === undefined ? at : new Date(Number((parseTime('at', at, now) + 999_999n) / 1_000_000n)),

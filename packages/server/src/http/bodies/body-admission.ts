@@ -15,7 +15,10 @@ import { SlowInput } from '../../limits/slow-input.js'
 /** The largest body without events. Positions and retention settings are small. */
 const settingBytesMax = 64 * 1024
 
-/** Holds as many busy keys of the largest size as a consumer accepts, each with its quotes and a comma. */
+/**
+ * A worker reports the values of `orderBy` or `limitEach` for which it still runs handlers. This holds as many of the
+ * longest values as a consumer accepts, each with its quotes and a comma.
+ */
 const busyBytesMax = busyKeysMax * (labelBytesMax + 3) + settingBytesMax
 
 declare module 'fastify' {

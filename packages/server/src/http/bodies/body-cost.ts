@@ -1,3 +1,8 @@
+/**
+ * Limits the memory that parsing a body takes. A small body can have very many *items*, such as events, tags and JSON
+ * values. So each item has a *cost*, which estimates its bytes in memory, and parsers count it before they build the
+ * item.
+ */
 import type { NewEvent } from '@goethe/core'
 import { costMaxOf, itemCosts, tooManyItems } from '@goethe/protocol'
 import type { FastifyRequest } from 'fastify'

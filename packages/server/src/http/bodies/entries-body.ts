@@ -13,7 +13,10 @@ import type { ServerContext } from '../../server-context.js'
 import { type Spend, spenderOf } from './body-cost.js'
 import { contentTypeOf } from './content-type.js'
 
-/** Has the routes of `app` parse JSON in this way. Returns a function that finds what counts the cost of a request. */
+/**
+ * Makes the routes of `app` parse JSON with `parseEntriesBody`. Returns a function that finds a request's `Spend`,
+ * which counts the memory of parsed items, so that the route can go on counting.
+ */
 export function takeEntriesBodies(
   app: FastifyInstance,
   context: ServerContext,

@@ -84,14 +84,14 @@ type Violation = FastifySchemaValidationError & { parentSchema?: { description?:
 const schemaError: Parameters<FastifyInstance['setSchemaErrorFormatter']>[0] = (errors, part) => {
   const { keyword, instancePath, message, params, parentSchema } = errors[0]! as Violation
   const where = part === 'querystring' ? 'The query' : part === 'body' ? 'The body' : `The ${part}`
-  const place = instancePath === '' ? '' : ` at ${instancePath.slice(1).replaceAll('/', '.')}`
+  const field = instancePath === '' ? '' : ` at ${instancePath.slice(1).replaceAll('/', '.')}`
   if (keyword === 'additionalProperties') {
     const { additionalProperty } = params as { additionalProperty: string }
-    return new Error(`${where}${place} has an unknown field '${additionalProperty.slice(0, 60)}'`)
+    return new Error(`${where}${field} has an unknown field '${additionalProperty.slice(0, 60)}'`)
   }
   if (keyword === 'pattern' && parentSchema?.description !== undefined) {
-    return new Error(`${where}${place} is invalid: ${parentSchema.description}`)
+    return new Error(`${where}${field} is invalid: ${parentSchema.description}`)
   }
   const allowed = 'allowedValues' in params ? ` (${String(params['allowedValues'])})` : ''
-  return new Error(`${where}${place} ${message ?? 'is wrong'}${allowed}`)
+  return new Error(`${where}${field} ${message ?? 'is wrong'}${allowed}`)
 }

@@ -19,11 +19,11 @@ export interface Call {
   identity: Identity | undefined
   /** The log, restricted to the caller's rights. Undefined on routes without authentication. */
   log: ServedLog | undefined
-  /** Calls the function at the release, or at once if that has been. */
+  /** Registers a function for `release`, or calls it at once if `release` has already run. */
   releaseAtEnd(release: Release): void
-  /** Gives back what the request holds. Follows at its end, if nothing has called it before. */
+  /** Frees what the request holds, such as its bytes in flight. It runs when the request ends, or earlier by a call. */
   release(): void
-  /** Gives back what the request holds now. It can hold more afterwards. */
+  /** Frees what the request holds now. Unlike after `release`, it can hold more afterwards. */
   releaseSoFar(): void
   /** Fires when the client goes away before it has the whole response. */
   readonly gone: AbortSignal

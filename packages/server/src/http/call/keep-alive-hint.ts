@@ -5,7 +5,10 @@
  */
 import type { Server } from 'node:http'
 
-/** `fetch` subtracts up to two seconds. The rest covers the time between two notices of a busy worker. */
+/**
+ * `fetch` subtracts up to two seconds. The rest covers the time between two requests with which a worker reports its
+ * running handlers.
+ */
 const hintSeconds = 6
 
 export function hintShortKeepAlive(server: Server): void {

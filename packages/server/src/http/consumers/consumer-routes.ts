@@ -291,13 +291,14 @@ async function take(
   // A connection without any traffic would be closed after `idleMs`.
   const waitMs = Math.min(query.waitMs, context.config.keepalive.idleMs / 2)
   const beginWait = (): AbortSignal => {
-    // The wait needs no body, and appends need the room.
+    // Frees the body, because the wait does not need it, and it counts against the limit of bytes in flight.
     request.body = undefined
     call.releaseSoFar()
     becomeStream(request, context)
     return endOf(request, context)
   }
   const worker = workerOf(context, request, topics)
+  // A new consumer whose `from` is in the future only waits, and gets an empty response.
   const early = earlyTake({ log: logOf(request), starts }, worker, waitMs, beginWait)
   const answer = early && (await early)
   if (answer !== undefined) return sendJson(reply, toJson(answer))
@@ -393,7 +394,7 @@ function startOf(text: string, now: bigint): ConsumerOptions['from'] {
   )
 }
 
-/** The rights of a caller that waits may end. */
+/** If a wait was aborted because the caller's credentials or permissions have ended, the caller gets that reason. */
 function reasonOf(error: unknown): unknown {
   const isEnded = isGoetheError(error, 'GOETHE_ABORTED') && isGoetheError(error.cause)
   return isEnded ? error.cause : error

@@ -30,9 +30,9 @@ export function cursorMoveRoutes(app: FastifyInstance, context: ServerContext): 
     reply: FastifyReply,
     cursor: ServedCursor,
     target: Position | undefined,
-    place: { id: bigint; sequence: number } | undefined,
+    reached: { id: bigint; sequence: number } | undefined,
   ): Promise<Warnings> =>
-    warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target, place))
+    warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target, reached))
   app.post<{
     Params: ConsumerParams
     Querystring: { ifUnused?: boolean; skipTrimmed?: boolean; boundedHold?: boolean }

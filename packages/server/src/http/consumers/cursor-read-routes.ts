@@ -83,7 +83,7 @@ export function cursorReadRoutes(app: FastifyInstance): void {
     },
     async (request, reply) => {
       const { topic, consumer } = request.params
-      const cursor = await lookedAt(request)
+      const cursor = await cursorOf(request)
       const [position, lag] = await Promise.all([cursor.position(), cursor.lag()])
       const none = { id: 0n, sequence: 0 }
       const startsAnew = request.query.checkStart ? await cursor.startsAnew?.() : undefined
@@ -103,7 +103,7 @@ export function cursorReadRoutes(app: FastifyInstance): void {
       },
     },
     async (request, reply) => {
-      return sendJson(reply, toJson({ lag: await (await lookedAt(request)).lag() }))
+      return sendJson(reply, toJson({ lag: await (await cursorOf(request)).lag() }))
     },
   )
   app.get<{ Params: ConsumerParams; Querystring: ConsistencyQuery & { match?: string } }>(
@@ -119,13 +119,13 @@ export function cursorReadRoutes(app: FastifyInstance): void {
       },
     },
     async (request, reply) => {
-      return sendJson(reply, toJson({ missedTo: await (await lookedAt(request)).missedTo() }))
+      return sendJson(reply, toJson({ missedTo: await (await cursorOf(request)).missedTo() }))
     },
   )
 }
 
 /** Returns the cursor of a request, after confirming the consistency that the request asks for. */
-async function lookedAt(
+async function cursorOf(
   request: FastifyRequest<{
     Params: ConsumerParams
     Querystring: ConsistencyQuery & { match?: string }

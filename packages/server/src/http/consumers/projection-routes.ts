@@ -33,7 +33,7 @@ const identity = {
   },
 }
 
-const standing = {
+const progress = {
   version: { type: 'integer', minimum: 1 },
   lastId: { ...idSchema, description: 'The last applied event; 0 before the first' },
   state: { type: 'string', enum: projectionStates },
@@ -47,7 +47,7 @@ const failure = {
 
 const projectionSchema = object({
   ...identity,
-  ...standing,
+  ...progress,
   isRunning: {
     type: 'boolean',
     description: 'Whether any instance runs. Missing if the log cannot tell',
@@ -62,7 +62,7 @@ const projectionSchema = object({
 const reportSchema = {
   ...object(
     {
-      ...standing,
+      ...progress,
       match: { type: 'array', items: queryItem },
       error: object(failure, ['message', 'attempts']),
       instance: object(

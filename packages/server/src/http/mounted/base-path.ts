@@ -3,7 +3,7 @@ import { ArgumentError } from '@goethe/core'
 import { describeValue } from '@goethe/core/internal'
 
 /** The URL as the routes know it, or where the browser must go instead. */
-export type Place = { url: string } | { location: string }
+export type RouteTarget = { url: string } | { location: string }
 
 /** The console's second address. Next.js and SvelteKit redirect a path that ends with a slash to the one without it. */
 const pagePath = '/ui'
@@ -18,10 +18,10 @@ export function checkBasePath(path: unknown = ''): string {
 }
 
 /** Undefined outside `base`. A framework that removes its part of the path keeps the whole in `originalUrl`. */
-export function placeOf(
+export function routeTargetOf(
   { url = '/', originalUrl = url }: { url?: string | undefined; originalUrl?: string },
   base: string,
-): Place | undefined {
+): RouteTarget | undefined {
   const isInside = (one: string): boolean => `${pathOf(one)}/`.startsWith(`${base}/`)
   const rest = base === '' ? url : [originalUrl, url].find(isInside)?.slice(base.length)
   if (rest === undefined) return undefined

@@ -1,6 +1,8 @@
 /**
- * The routes rely on how `node:http` behaves, above all when a caller leaves. So they get its own objects, or else
- * `RelayedRequest` and `RelayedResponse`, which behave alike. HTTP/2 and the Fetch API both use those.
+ * A handler in the application's HTTP server gets requests of `node:http`, `node:http2` or the Fetch API. An *exchange*
+ * adapts one such request and its response for the routes. The routes rely on how `node:http` behaves, above all when a
+ * caller leaves. So they get its own objects, or else `RelayedRequest` and `RelayedResponse`, which behave alike.
+ * HTTP/2 and the Fetch API both use those.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Clock } from '@goethe/core'

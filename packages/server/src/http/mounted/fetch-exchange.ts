@@ -36,7 +36,7 @@ export function fetchExchange(given: Request, context: ExchangeContext): FetchEx
     async open() {
       const headers: Record<string, string> = { host }
       given.headers.forEach((value, name) => (headers[name] = value))
-      // Compression is the host's job. Next.js garbles a body that is already compressed.
+      // Compression is the framework's job. Next.js garbles a body that is already compressed.
       delete headers['accept-encoding']
       const parts = { method, url, headers, isEncrypted, body: bodyOf(given) }
       // Over HTTP/2, no header announces a body without a length, so only a type shows that none was dropped.

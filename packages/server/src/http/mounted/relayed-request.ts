@@ -1,3 +1,7 @@
+/**
+ * Presents a request of HTTP/2 or the Fetch API to the routes as one of `node:http`. The *host* is the application's
+ * server or framework, which has received the request.
+ */
 import type { IncomingHttpHeaders } from 'node:http'
 import { Readable } from 'node:stream'
 import { GoetheError } from '@goethe/core'

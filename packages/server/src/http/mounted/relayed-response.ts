@@ -1,3 +1,7 @@
+/**
+ * Lets the routes write a response as they do with `node:http`, and hands it over as a status, headers and a body. The
+ * *host*, which is the application's server for HTTP/2 or the Fetch API, then sends it.
+ */
 import type { OutgoingHttpHeader, OutgoingHttpHeaders } from 'node:http'
 import { Writable } from 'node:stream'
 import { type Clock, GoetheError } from '@goethe/core'
@@ -34,7 +38,10 @@ export class RelayedResponse extends Writable {
     this.answer = new Promise((resolve) => (this.#resolve = resolve))
   }
 
-  /** Says that the caller has gone, which is no error. With an answer, only its body has. */
+  /**
+   * Says that the caller has gone, which is no error. Pass `answer` if only the request's body has failed, and the
+   * caller still waits for a response.
+   */
   leave(answer?: Answer): void {
     if (answer !== undefined) this.#resolve(answer)
     this.#hasLeft = true
@@ -95,10 +102,12 @@ export class RelayedResponse extends Writable {
 
   override _destroy(_error: Error | null, done: () => void): void {
     this.#cancelTimeout?.()
-    // Proxies use these statuses too. Clients take 504 for an unknown outcome.
+    // As with proxies, 499 means that the caller has gone, and 504 that it was cut off. Clients take 504 for an unknown
+    // outcome.
     if (!this.headersSent)
       this.#resolve({ status: this.#hasLeft ? 499 : 504, headers: {}, body: null })
-    // Hosts log the error of a body. But without it, a caller would take a part for the whole.
+    // Hosts log the error of a body, so there is none for a caller that has gone. Any other caller needs it, or would
+    // take a part of the body for the whole.
     if (this.writableFinished || this.#hasLeft) this.#body?.close()
     else this.#body?.error(cutOffError())
     done()

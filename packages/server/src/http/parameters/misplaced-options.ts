@@ -7,7 +7,10 @@ import type { FastifyContextConfig, FastifyInstance, FastifyRequest } from 'fast
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** The route also refuses these options, which it may not have at all, because nobody could undo the result. */
+    /**
+     * Options that the route refuses instead of ignoring them, even if it has no such option. A caller that sends one
+     * expects a condition or a narrower effect, and nobody could undo the result.
+     */
     neverIgnores?: { names: readonly string[]; remedy: string; guesses?: Guesses }
   }
 }
@@ -116,6 +119,9 @@ function headerCheck(
   }
 }
 
+/**
+ * Returns the check for options in the query that belong in the body, or the reverse. Undefined if the schemas suffice.
+ */
 function fieldCheck(
   { querystring, body }: Schemas,
   { takesEvents, neverIgnores }: FastifyContextConfig,
@@ -181,11 +187,13 @@ function optionsOf({ properties = {} }: Schema = {}): string[] {
 /** True if the part that the route reads says the same, so that nothing is lost. Lists and objects are not compared. */
 function has(part: unknown, name: string, value: unknown, lists = ['appends', 'entries']): boolean {
   const fields = Object(part) as Fields
-  const own = fields[name]
-  if (name === 'dryRun' || name === 'ifUnused') return own === true
-  if (own !== undefined)
+  const present = fields[name]
+  if (name === 'dryRun' || name === 'ifUnused') return present === true
+  if (present !== undefined)
     return (
-      typeof own === 'object' || typeof value === 'object' || `${own as string}` === String(value)
+      typeof present === 'object' ||
+      typeof value === 'object' ||
+      `${present as string}` === String(value)
     )
   const [list, ...deeper] = lists
   const inner = list && fields[list]
@@ -193,6 +201,7 @@ function has(part: unknown, name: string, value: unknown, lists = ['appends', 'e
   return deeper.length > 0 && has(part, name, value, deeper)
 }
 
+/** True for a value that means the same as no option, so that ignoring it does no harm. */
 function asksNothing(name: string, value: unknown): boolean {
   const isFlag = name === 'dryRun' || name === 'ifUnused'
   return value === null || (isFlag && /^"?(false|0)"?$/i.test(JSON.stringify(value)))

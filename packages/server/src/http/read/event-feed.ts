@@ -17,11 +17,17 @@ interface FeedOptions {
   heartbeatMs: number | undefined
   /** The id after which the feed begins, if it is known. Clients that reconnect continue there. */
   beginsAfter?: bigint | undefined
-  /** The id that the feed sends if it is complete without any event. */
+  /**
+   * The id that the feed sends if it is complete without any event. A browser reconnects with it, and then gets status
+   * 204.
+   */
   closingId?: bigint | undefined
   /** Follows each id of server-sent events. */
   idSuffix?: string | undefined
-  /** True for a period in time order. A browser then needs the time of an event out of order to continue behind it. */
+  /**
+   * True for a read with `since` or `until` in time order. An event whose time differs from that of its id then has the
+   * time in its `id` field, because the browser needs both to continue after it.
+   */
   isInTimeOrder?: boolean | undefined
   /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
   continuity?: Continuity | undefined

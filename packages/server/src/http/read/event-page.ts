@@ -26,11 +26,14 @@ const pageBytesMax = 8 * 1024 * 1024
 interface Page {
   readonly topics: ReadTopics
   readonly options: OrderedReadOptions
-  /** See `ExactRead`. */
+  /** Appended to `next`, to keep a bound in time that `from` had, because `next` replaces `from`. */
   readonly nextSuffix: string
   readonly continuity: Continuity | undefined
   readonly format: PageFormat
-  /** The name of a cursor over these topics, whose losses the server looks up after the read. */
+  /**
+   * The name of a cursor over these topics. After the read, the server checks that no trim has removed its unhandled
+   * events.
+   */
   readonly checkCursor: string | undefined
 }
 
@@ -98,7 +101,7 @@ async function* pageText(
   } catch (error) {
     // The page ends before the damage, and the request for the next one gets the error.
     const endsAtDamage = count > 0 && isGoetheError(error, 'GOETHE_CORRUPT')
-    // A full page has missed nothing.
+    // If a trim has overtaken the read only after the page was full, the page itself has no gap.
     if (!endsAtDamage && !(count === limit && isMissedByRead(error))) throw error
     hasMore = true
   }

@@ -1,8 +1,10 @@
 /**
  * Stops a browser whose stream is complete. An EventSource reconnects after every end, with the last id that it has
- * seen, until it gets status 204. A named last event would not stop it, and other clients would take it for an event of the log.
+ * seen, until it gets status 204. A named last event would not stop it, and other clients would take it for an event of
+ * the log.
  *
- * Only a period or a read backwards can be complete. After `limit` or `follow=false` alone, a later request may get more.
+ * Only a read with an end (`to` or `until`), or a read backwards, can be complete. After `limit` or `follow=false`
+ * alone, a later request may get more.
  */
 import type { ReadOptions, ReadTopics } from '@goethe/core'
 import {
@@ -13,10 +15,13 @@ import {
 } from '@goethe/core/internal'
 import type { ServedLog } from '../../store/served-log.js'
 
-/** A read that does not follow takes a period for complete once its end is this old. */
+/** A read that does not follow counts as complete once its end is this far in the past. */
 const settledNs = 60_000_000_000n
 
-/** For a request with Last-Event-ID, whose options are exact: whether no event follows, now or later. */
+/**
+ * For a request with Last-Event-ID, whose options already continue after that event: whether no event follows, now or
+ * later.
+ */
 export async function isFinished(
   log: ServedLog,
   topics: ReadTopics,
@@ -50,7 +55,7 @@ export function closingId(
   if (follow !== true && to > now - settledNs) return undefined
   const lastOfRead = to > 0n ? to - 1n : 0n
   if (from === undefined || !isPeriod(options) || !options[logOrderKey]) return lastOfRead
-  // Events of the period may have later ids, and the browser must not return to those before its start.
+  // Events within the requested times may have later ids, and the browser must not return to those before its start.
   const { lastId } = log.status()
   return lastId > lastOfRead ? lastId : lastOfRead
 }

@@ -5,8 +5,9 @@ import type { ServedLog } from '../../store/served-log.js'
 export const longIdMin = 10n ** 16n
 
 /**
- * Rejects if the log takes the start of a stream for a time in the wrong unit. The stream itself would learn that only
- * after it has sent status 200, and a browser would reconnect forever.
+ * Rejects if the log takes the start of a stream for a time in the wrong unit, such as milliseconds instead of
+ * nanoseconds. The stream itself would learn that only after it has sent status 200, and a browser would reconnect
+ * forever.
  */
 export async function checkLowStart(
   log: ServedLog,

@@ -145,9 +145,9 @@ async function read(
       checkCursor: query.checkCursor,
     })
   }
-  const isRepeated = Boolean(stream?.lastEventId)
+  const isReconnection = Boolean(stream?.lastEventId)
   if (
-    isRepeated &&
+    isReconnection &&
     (await isFinished(log, topics, { ...options, signal: request.call.gone }, range))
   )
     return reply.code(204).header('cache-control', 'no-store').send()
@@ -167,7 +167,7 @@ async function read(
     beginsAfter = await idBeforeFollower(log, context.clock, topics, { ...options, signal })
     reader = log.read(topics, { ...rest, from: { after: beginsAfter }, signal })
   } else if (options.follow === true) {
-    beginsAfter = idBefore(hasMovingStart(query) && !isRepeated ? range.from : options.from)
+    beginsAfter = idBefore(hasMovingStart(query) && !isReconnection ? range.from : options.from)
   }
   const { call } = request
   if (call.gone.aborted) throw abortedError(call.gone)

@@ -24,7 +24,7 @@ import { oneAhead } from '../read/event-feed.js'
 import { countRead } from '../read/read-routes.js'
 import { stoppingError } from '../call/stopping.js'
 import type { ServerContext } from '../../server-context.js'
-import { placeHeaders } from './stream-answers.js'
+import { positionHeaders } from './stream-answers.js'
 
 export interface StreamRead {
   readonly stream: Stream
@@ -40,7 +40,7 @@ const pollMsMax = 20_000
 /** Then the client connects again, so that caches and proxies can share connections. */
 const sseMsMax = 60_000
 
-/** Answers with what there is. */
+/** Responds at once with the stored events. */
 export async function sendStored(
   streams: Streams,
   context: ServerContext,
@@ -51,7 +51,7 @@ export async function sendStored(
   const { contentType, isClosed: isEnded = false } = stream.record
   if (from === undefined) {
     const end = { next: tailOf(stream), isUpToDate: true, isClosed: isEnded }
-    void placeHeaders(reply, end).header('cache-control', 'no-store')
+    void positionHeaders(reply, end).header('cache-control', 'no-store')
     return reply.header('content-type', contentType).send(bodyOf(contentType, []))
   }
   const page = await pageOf(streams.log, stream, from, { signal: request.call.gone })
@@ -61,7 +61,7 @@ export async function sendStored(
   const content = createHash('sha256').update(body).digest('base64url').slice(0, 22)
   const tag = `"${offsetOf(from)}:${offsetOf(page.next)}:${stream.changed.id}:${Number(page.isUpToDate)}:${content}"`
   // Only the server knows who may read the stream, so caches must ask it each time.
-  void placeHeaders(reply, { ...page, isClosed }).headers({
+  void positionHeaders(reply, { ...page, isClosed }).headers({
     etag: tag,
     'cache-control': 'private, no-cache',
   })
@@ -81,12 +81,14 @@ export async function sendPolled(
   const { contentType } = read.stream.record
   const { timeMs, idleMs } = context.config.keepalive
   const quietMs = Math.min(pollMsMax, timeMs, idleMs / 2)
-  const page = await firstNews(streams, read, waitOf(context, request, read, quietMs)).catch(
-    (error: unknown) => {
-      throw context.stopping.aborted ? stoppingError() : reasonOf(error)
-    },
-  )
-  void placeHeaders(reply, page).header('cache-control', 'no-store')
+  const page = await firstPageWithChange(
+    streams,
+    read,
+    waitOf(context, request, read, quietMs),
+  ).catch((error: unknown) => {
+    throw context.stopping.aborted ? stoppingError() : reasonOf(error)
+  })
+  void positionHeaders(reply, page).header('cache-control', 'no-store')
   if (!page.isClosed) {
     void reply.header('stream-cursor', cursorAfter(read.cursor, context.clock.now()))
   }
@@ -159,7 +161,7 @@ async function* sseOf(
 }
 
 /** Resolves with the first page that has events or ends the stream, or with an empty one. */
-async function firstNews(
+async function firstPageWithChange(
   streams: Streams,
   { stream, from = tailOf(stream) }: StreamRead,
   wait: Parameters<typeof livePages>[3],

@@ -1,7 +1,10 @@
 import { GoetheError } from '@goethe/core'
 import type { FastifyInstance } from 'fastify'
 
-/** One server must remove the expired and the deleted streams, and equal servers elect none. */
+/**
+ * A server on PostgreSQL refuses Durable Streams. Exactly one server must remove the expired and the deleted streams,
+ * and the servers on one database elect no leader.
+ */
 export async function refuseStreams(app: FastifyInstance): Promise<void> {
   const refuse = async (): Promise<never> => {
     throw new GoetheError(

@@ -30,7 +30,7 @@ export function answerRefusals(app: FastifyInstance): void {
 }
 
 /** Sets the headers that say where the reader is. */
-export function placeHeaders(
+export function positionHeaders(
   reply: FastifyReply,
   { next, isUpToDate, isClosed }: Omit<LivePage, 'events'>,
 ): FastifyReply {

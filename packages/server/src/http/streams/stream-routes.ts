@@ -27,7 +27,7 @@ import { answers, consistencyProperties } from '../parameters/schemas.js'
 import { type Right, serverItself } from '../../identity.js'
 import type { ServerContext } from '../../server-context.js'
 import { sendPolled, sendSse, sendStored } from './read-stream.js'
-import { answerRefusals, placeHeaders, protectAnswers } from './stream-answers.js'
+import { answerRefusals, positionHeaders, protectAnswers } from './stream-answers.js'
 
 interface StreamRoute {
   Params: { '*': string }
@@ -104,7 +104,8 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
     logger: context.logger,
     isWritable: () => context.refusal() === undefined && context.storeState().type === 'open',
   })
-  // A mounted handler leaves a log without streams alone.
+  // A handler in the application's HTTP server starts no background work until the log has streams, or somebody asks
+  // for one.
   if (context.mount === undefined || (await cleaner.findsStreams())) cleaner.start()
   else app.addHook('onRequest', async () => cleaner.start())
   app.addHook('onClose', async () => {
@@ -158,7 +159,7 @@ function writeRoutes(
         body,
       })
       if (created.isNew) void reply.code(201).header('location', urlOf(request))
-      void placeHeaders(reply, { ...created, isUpToDate: false })
+      void positionHeaders(reply, { ...created, isUpToDate: false })
       return reply.header('content-type', created.contentType).send()
     },
   )
@@ -185,7 +186,7 @@ function writeRoutes(
         streamSeq: streamSeqOf(headers),
         signal: call.gone,
       })
-      void placeHeaders(reply, { ...position, isUpToDate: false })
+      void positionHeaders(reply, { ...position, isUpToDate: false })
       if (producer === undefined) return reply.code(204).send()
       void reply.headers({ 'producer-epoch': producer.epoch, 'producer-seq': producer.seq })
       return reply.code(isNew ? 200 : 204).send()
@@ -201,7 +202,7 @@ function readRoutes(app: FastifyInstance, streams: Streams, context: ServerConte
   app.head<DescribeRoute>(path, { schema: description }, async (request, reply) => {
     const stream = await streams.readable(topicOf(request), request.query)
     const { contentType, ttlSeconds, expiresAt, isClosed = false } = stream.record
-    void placeHeaders(reply, { next: tailOf(stream), isUpToDate: false, isClosed }).headers({
+    void positionHeaders(reply, { next: tailOf(stream), isUpToDate: false, isClosed }).headers({
       'content-type': contentType,
       'cache-control': 'no-store',
       ...(ttlSeconds !== undefined && { 'stream-ttl': ttlSeconds }),

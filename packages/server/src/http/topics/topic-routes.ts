@@ -80,7 +80,7 @@ const tags = ['topics']
 
 export function topicRoutes(app: FastifyInstance, context: ServerContext): void {
   listRoutes(app, context)
-  keepRoutes(app, context)
+  removalRoutes(app, context)
 }
 
 function listRoutes(app: FastifyInstance, context: ServerContext): void {
@@ -186,7 +186,7 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
   )
 }
 
-function keepRoutes(app: FastifyInstance, context: ServerContext): void {
+function removalRoutes(app: FastifyInstance, context: ServerContext): void {
   app.put<{ Params: TopicParams; Body: RetentionBody }>(
     '/topics/:topic/retention',
     {
@@ -261,7 +261,8 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
         request.params.topic,
         options,
       )
-      // By a missing field, a client sees that release 0.14 has trimmed.
+      // After a trim by time, null means that no older event is left. The field is missing if a leader of release 0.14
+      // has trimmed, which does not look for such events.
       const none = isTime && !lacksOldestLeft ? null : undefined
       return sendJson(reply, toJson({ ...result, oldestLeft: result.oldestLeft ?? none }))
     },

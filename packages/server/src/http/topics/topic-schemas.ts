@@ -142,13 +142,13 @@ export const redactBody = object(
   ['topics', 'reason'],
 )
 
-const place = object({ id: idSchema, sequence: count, time: { type: 'string' } })
+const eventReference = object({ id: idSchema, sequence: count, time: { type: 'string' } })
 
 export const topicSchema = object({
   topic: { type: 'string' },
   createdAt: { type: 'string', format: 'date-time' },
-  first: place,
-  last: place,
+  first: eventReference,
+  last: eventReference,
   lastArrivedAt: { type: 'string', format: 'date-time' },
   earliestTime: {
     type: 'string',
