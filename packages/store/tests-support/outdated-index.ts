@@ -12,10 +12,10 @@ export async function withOutdatedIndex(path: string, fill: () => Promise<void>)
     using _ = vi.spyOn(BlockPostings.prototype, 'derive').mockImplementation(function (
       this: BlockPostings,
       value,
-      place,
+      location,
       add,
     ) {
-      derive.call(this, value, place, (posting) => {
+      derive.call(this, value, location, (posting) => {
         const [label, topic] = [posting[field.label]!, posting[field.topic]!]
         if (topic === 0 || label === edgeLabel(topic)) return
         const earlier = posting.slice()

@@ -60,7 +60,7 @@ export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> 
     if (this.#ready.length > 0) return this.#ready.splice(-size).reverse()
     if (this.#stored.length === 0) this.#stored = await (await this.#below).nextv(size)
     const entries = this.#stored.slice(0, this.#countFor(size))
-    if (entries.every(([, value]) => this.#values.placeOf(value) === undefined))
+    if (entries.every(([, value]) => this.#values.locationOf(value) === undefined))
       return this.#stored.splice(0, entries.length)
     const values = await this.#values.resolve(entries.map(([, value]) => value))
     // The entries before a damaged one come first.
@@ -97,7 +97,7 @@ export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> 
     let count = 0
     while (count < size && count < this.#stored.length) {
       const value = this.#stored[count]![1]
-      bytes += this.#values.placeOf(value)?.length ?? value?.length ?? 0
+      bytes += this.#values.locationOf(value)?.length ?? value?.length ?? 0
       if (count > 0 && bytes > this.#bytesMax) break
       count++
     }

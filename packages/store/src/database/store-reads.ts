@@ -41,7 +41,7 @@ export class StoreReads {
       if (stored === undefined)
         stored = await this.withView(snapshot, (view) => view.getMany(keys, this.#provesItself))
       else if (loop.needsTurn()) await nextTurn()
-      if (stored.every((value) => values.placeOf(value) === undefined)) return stored
+      if (stored.every((value) => values.locationOf(value) === undefined)) return stored
       const found = await values.resolve(stored)
       if (emptyIfDamaged !== true) found.forEach(checkIntact)
       return found

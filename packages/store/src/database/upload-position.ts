@@ -55,7 +55,7 @@ export class UploadPosition {
     this.#store.backlog.catchUp = catchUp
   }
 
-  /** The place behind all earlier writes, once they would survive a loss of power. */
+  /** The position behind all earlier writes, once they would survive a loss of power. */
   async end(): Promise<Position> {
     const { writer } = this.#store
     const position = await writer.exclusively(async () => this.#applied())
@@ -154,7 +154,7 @@ export class UploadPosition {
         if (stored.length === 0) return await upkeep.checkTables()
         for (let from = 0, to = 0; from < stored.length; from = to) {
           for (let bytes = 0; to < stored.length && bytes < windowBytes; to++)
-            bytes += values.placeOf(stored[to]![1])?.length ?? 0
+            bytes += values.locationOf(stored[to]![1])?.length ?? 0
           const some = stored.slice(from, to)
           const found = await values.resolve(some.map(([, value]) => value))
           found.forEach(checkIntact)

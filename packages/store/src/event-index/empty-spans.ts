@@ -1,5 +1,5 @@
 /**
- * Spans of ids in which a search of all topics has found only postings of removed blocks. These stay in their runs until a merge is
+ * Spans of ids in which a search of all topics has found only postings of removed blocks. These stay in their files until a merge is
  * worth it, and each page of all topics would pass them again. A later search begins behind such a span instead.
  */
 interface Span {

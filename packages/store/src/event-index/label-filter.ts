@@ -1,6 +1,7 @@
 /**
- * A Bloom filter of the labels of a run. Nearly every key of an append is new, and its search would otherwise read a page
- * of each run. Only the process that has written a run has its filter.
+ * A Bloom filter of the labels in a run, which is a sorted file of the event index. Nearly every key of an append is new,
+ * and its search would otherwise read a page of each run.
+ * Only the process that has written a run has its filter.
  */
 
 /** A filter takes a byte for each posting. Larger runs are few, and get none. */
@@ -18,15 +19,15 @@ export class LabelFilter {
   }
 
   add(label: number): void {
-    this.#words[this.#placeOf(label)]! |= bitsOf(label)
+    this.#words[this.#wordIndexOf(label)]! |= bitsOf(label)
   }
 
   mayHave(label: number): boolean {
-    return (bitsOf(label) & ~this.#words[this.#placeOf(label)]!) === 0
+    return (bitsOf(label) & ~this.#words[this.#wordIndexOf(label)]!) === 0
   }
 
   /** Labels are hashes of 31 bits. They come in their order, and so fill one word after the other. */
-  #placeOf(label: number): number {
+  #wordIndexOf(label: number): number {
     return Math.floor(((label & 0x7fffffff) / 2 ** 31) * this.#words.length)
   }
 }

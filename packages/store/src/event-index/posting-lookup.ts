@@ -26,7 +26,7 @@ import { emptyPostingsMin } from './empty-spans.js'
 import { edgeLabel, topicLabel } from './label-hashes.js'
 
 /** A block or a commit, and where its bytes and its other postings are. */
-export interface PlacedBlock extends IndexedBlock {
+export interface LocatedBlock extends IndexedBlock {
   readonly segment: number
   readonly offset: number
   readonly source: PostingSource
@@ -63,7 +63,11 @@ export class PostingLookup implements Fetches {
   }
 
   /** See `EventIndex`. */
-  blockAt(topic: string | undefined, id: bigint, reverse: boolean): PlacedBlock | null | undefined {
+  blockAt(
+    topic: string | undefined,
+    id: bigint,
+    reverse: boolean,
+  ): LocatedBlock | null | undefined {
     const { hashes, empty, lastId } = this.#events
     if (topic !== undefined) {
       const end = putText(name, 0, topic)
@@ -78,14 +82,14 @@ export class PostingLookup implements Fetches {
     return found
   }
 
-  commitAt(id: bigint, reverse: boolean): PlacedBlock | null | undefined {
+  commitAt(id: bigint, reverse: boolean): LocatedBlock | null | undefined {
     this.#wanted[field.topic] = this.#wanted[field.topic + 1] = 0
     // A key may lie behind the last block of its commit, and so within an empty span.
     return this.#find(allCommits, reverse ? id : this.#events.empty.skip(id, false), reverse)
   }
 
   /** A block's edges are in the same source as the block. */
-  edgeOf(block: PlacedBlock, id: bigint, index: number, reverse: boolean): SliceEdge | undefined {
+  edgeOf(block: LocatedBlock, id: bigint, index: number, reverse: boolean): SliceEdge | undefined {
     const wanted = this.#begin(edgeLabel(block.topicHash), id, reverse)
     putId(wanted, field.blockId, block.lastId)
     wanted[field.topic] = block.topicHash
@@ -104,7 +108,7 @@ export class PostingLookup implements Fetches {
     return this.#wanted
   }
 
-  #find(label: number, id: bigint, reverse: boolean): PlacedBlock | null | undefined {
+  #find(label: number, id: bigint, reverse: boolean): LocatedBlock | null | undefined {
     const { sources } = this.#events
     this.#begin(label, id, reverse)
     this.#isOfAll = label === allBlocks
@@ -122,7 +126,7 @@ export class PostingLookup implements Fetches {
       const isBeyond = bestId !== undefined && (reverse ? edgeId < bestId : edgeId > bestId)
       if (!isBeyond && !this.#look(number)) return undefined
     }
-    return this.#bestSource === undefined ? null : placedBlock(this.#best, this.#bestSource)
+    return this.#bestSource === undefined ? null : locatedBlock(this.#best, this.#bestSource)
   }
 
   /** Returns false if the source cannot tell at once. */
@@ -169,7 +173,7 @@ export class PostingLookup implements Fetches {
   }
 }
 
-function placedBlock(words: Uint32Array, source: PostingSource): PlacedBlock {
+function locatedBlock(words: Uint32Array, source: PostingSource): LocatedBlock {
   const facts = words[field.event] === unknownEvents ? 0 : words[field.event]!
   return {
     lastId: idAt(words, field.id),

@@ -19,7 +19,7 @@ export class PostingSum {
   hasUnknownTags = false
   readonly #isOutdated: boolean
 
-  /** For an outdated index, it leaves out the commits, the counts and the slices. */
+  /** For an index in the form of an earlier release, it leaves out the commits, the counts and the slices. */
   constructor(isOutdated: boolean) {
     this.#isOutdated = isOutdated
   }
@@ -42,7 +42,7 @@ export class PostingSum {
   }
 }
 
-/** Sums the postings that a search would find at the moment of the call. The runs must stay open. Rejects with EventIndexDamage. */
+/** Sums the postings that a search would find at the moment of the call. The files of the sources must stay open. Rejects with EventIndexDamage. */
 export async function sumOf(
   sources: readonly PostingSource[],
   isOutdated: boolean,

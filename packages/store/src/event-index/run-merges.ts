@@ -1,4 +1,7 @@
-/** Keeps the runs few, because a search reads a page of each, and drops the postings of removed blocks. */
+/**
+ * The compaction of the event index. It merges runs, which are its sorted files, because a search reads a page of each.
+ * A merge also drops the postings of removed blocks.
+ */
 import {
   comparePostings,
   compareRemovals,

@@ -89,7 +89,7 @@ export interface EncodedGroup {
   readonly large: readonly (Omit<LargeValue, 'type' | 'key'> | undefined)[]
 }
 
-interface GroupPlace {
+interface GroupContext {
   readonly number: number
   readonly durable: number
   readonly salt: number
@@ -101,7 +101,7 @@ interface GroupPlace {
 export function encodeGroup(
   operations: readonly Operation[],
   isLarge: (key: Uint8Array, value: Uint8Array) => boolean,
-  { number, durable, salt, distanceOf }: GroupPlace,
+  { number, durable, salt, distanceOf }: GroupContext,
 ): EncodedGroup {
   let operationBytes = 0
   let valueBytes = 0

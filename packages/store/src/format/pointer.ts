@@ -16,8 +16,8 @@ import { putNumber, takeNumber, viewOf } from '@goethe/core/internal'
 export const markBytes = 12
 const pointerBytes = 32
 
-/** Where a value is. */
-export interface ValuePlace {
+/** Where a large value is: what a pointer contains. */
+export interface ValueLocation {
   readonly segment: number
   readonly offset: number
   readonly length: number
@@ -42,7 +42,7 @@ export class Pointers {
     return true
   }
 
-  encode({ segment, offset, length, checksum }: ValuePlace): Uint8Array {
+  encode({ segment, offset, length, checksum }: ValueLocation): Uint8Array {
     const bytes = Buffer.allocUnsafe(pointerBytes)
     bytes.set(this.mark)
     const view = viewOf(bytes)
@@ -54,7 +54,7 @@ export class Pointers {
   }
 
   /** Returns undefined if the value is not a pointer. */
-  decode(value: Uint8Array): ValuePlace | undefined {
+  decode(value: Uint8Array): ValueLocation | undefined {
     if (value.length !== pointerBytes || !this.isMarked(value)) return undefined
     const view = this.#view
     this.#copy.set(value)
@@ -67,6 +67,6 @@ export class Pointers {
   }
 }
 
-export function isSamePlace(one: ValuePlace, other: ValuePlace): boolean {
+export function isSameLocation(one: ValueLocation, other: ValueLocation): boolean {
   return one.segment === other.segment && one.offset === other.offset
 }

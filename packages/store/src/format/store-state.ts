@@ -18,7 +18,7 @@ import {
   writeParts,
 } from '../system/files.js'
 
-/** A place between two groups. */
+/** A position between two groups. */
 export interface Position {
   readonly segment: number
   readonly offset: number
@@ -46,7 +46,7 @@ export interface Turn {
 
 /** See `upload-position.ts`. */
 export interface UploadState {
-  /** The groups behind this place stay as they were written. */
+  /** The groups behind this position stay as they were written. */
   readonly position: Position
   /** When the position was stored, in UNIX milliseconds. */
   readonly movedAt: number
@@ -64,7 +64,7 @@ export interface UploadState {
 export interface StoreState {
   /** See `pointer.ts`. */
   readonly mark: Uint8Array
-  /** The tables of LevelDB have everything before this place. */
+  /** The tables of LevelDB have everything before this position. */
   readonly flushed: Position
   /** When the checkpoint was at `group`, LevelDB needed no log before `firstLog`. */
   readonly proof?: { readonly group: number; readonly firstLog: number }

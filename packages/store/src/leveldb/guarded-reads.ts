@@ -40,7 +40,7 @@ export class GuardedReads implements Reads {
       throw error
     })
     const last = entries.at(-1)?.[0]
-    // Damage can make up any key. One that is out of order tells nothing about the scan's place.
+    // Damage can make up any key. One that is out of order tells nothing about the scan's position.
     const isAtLast = last !== undefined && this.#areInOrder(entries)
     const to = isAtLast ? Uint8Array.from(last) : this.#end
     // The next step passes the older versions of the last key, and checks them.

@@ -34,7 +34,7 @@ export class LiveManifest {
   }
 
   /** The last record that was read. */
-  get place(): { manifest: string; offset: number } {
+  get position(): { manifest: string; offset: number } {
     return { manifest: basename(this.#path), offset: this.#readAt }
   }
 

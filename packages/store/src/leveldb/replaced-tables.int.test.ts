@@ -21,14 +21,14 @@ const { compactRange } = ClassicLevel.prototype
 
 /** These change only a value or a filter. Other damage could end the process. */
 const damages = {
-  zeros: (file: Buffer) => void file.fill(0, placeIn(file), placeIn(file) + 32),
-  'a flipped bit': (file: Buffer) => void (file[placeIn(file)]! ^= 1),
+  zeros: (file: Buffer) => void file.fill(0, handleIn(file), handleIn(file) + 32),
+  'a flipped bit': (file: Buffer) => void (file[handleIn(file)]! ^= 1),
   filter(file: Buffer) {
     const { offset } = [...new Table(file).blocks()].at(-1)!
     file.fill(255, offset, offset + 8)
   },
 }
-const placeIn = (file: Buffer) => file.indexOf(valueOf(7).subarray(16, 48))
+const handleIn = (file: Buffer) => file.indexOf(valueOf(7).subarray(16, 48))
 
 /** Opens a store with one table, and a later write among its keys. */
 async function withTable(path: string, kind: keyof typeof damages) {

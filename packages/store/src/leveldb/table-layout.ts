@@ -5,19 +5,19 @@ import { mayHave } from './bloom-filter.js'
 import { pairsOfBlock, suffixBytes } from './entries.js'
 import { Fields } from './fields.js'
 import {
-  type BlockPlace,
+  type BlockHandle,
   contentOf,
   decodeFooter,
   endOf,
   footerBytes,
   isCompressed,
   matchesChecksum,
-  placeIn,
+  handleIn,
   trailerBytes,
 } from './table.js'
 
 /** Some bytes of a table, and how to tell that they are right. */
-export interface TableSpan extends BlockPlace {
+export interface TableSpan extends BlockHandle {
   isIntact(bytes: Buffer): boolean
 }
 
@@ -57,15 +57,15 @@ export class TableLayout {
       fields.varint()
       this.#keys[2 * block] = fields.at
       this.#keys[2 * block + 1] = (fields.at += keyBytes) - suffixBytes
-      this.#offsets[block + 1] = endOf(placeIn(fields))
+      this.#offsets[block + 1] = endOf(handleIn(fields))
     }
   }
 
   /** Resolves with undefined if the end of the table is damaged. Rejects with the errors of the file system. */
   static async read(file: number, bytes: number): Promise<TableLayout | undefined> {
-    const copyOf = async (place: BlockPlace): Promise<Copy | undefined> => {
-      const { offset, length } = place
-      const stored = await readBytes(file, offset, endOf(place) - offset)
+    const copyOf = async (handle: BlockHandle): Promise<Copy | undefined> => {
+      const { offset, length } = handle
+      const stored = await readBytes(file, offset, endOf(handle) - offset)
       const own = { offset: 0, length }
       if (!matchesChecksum(stored, own)) return undefined
       return { offset, content: contentOf(stored, own), isMapped: !isCompressed(stored, own) }
@@ -76,7 +76,7 @@ export class TableLayout {
     if (index === undefined || filters === undefined) return undefined
     const [named] = pairsOfBlock(filters.content)
     if (named === undefined) return new TableLayout(index, undefined)
-    const filter = await copyOf(placeIn(new Fields(named[1])))
+    const filter = await copyOf(handleIn(new Fields(named[1])))
     return filter && new TableLayout(index, filter)
   }
 
@@ -164,7 +164,7 @@ export class TableLayout {
     return { offset, length: offsets[end]! - offset, isIntact }
   }
 
-  /** The filter block ends with the offsets of its filters, the place of these offsets, and the bytes that each covers. */
+  /** The filter block ends with the offsets of its filters, the offset of these offsets, and the bytes that each covers. */
   #passesFilter(block: number, hash: number, spans: TableSpan[] | undefined): boolean {
     const filter = this.#filter
     if (filter === undefined) return true

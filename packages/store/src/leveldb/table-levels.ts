@@ -50,7 +50,7 @@ export class TableLevels {
   }
 }
 
-/** The place of the first table that does not end before a key. */
+/** The index of the first table that does not end before a key. */
 function firstFrom(list: readonly ListedTable[], key: Uint8Array): number {
   let at = 0
   for (let end = list.length; at < end;) {

@@ -1,18 +1,19 @@
 /**
  * A table of LevelDB: data blocks, a filter, a block that names the filter, an index of the data blocks, and a
- * footer with the places of the last two. A type of 1 byte and a checksum follow each block.
+ * footer with the handles of the last two. A type of 1 byte and a checksum follow each block.
  */
 import { type FlippedBit, flippedBit, levelChecksum } from './checksum.js'
 import { type LevelEntry, entriesOfBlock, pairsOfBlock, userKey } from './entries.js'
 import { Fields } from './fields.js'
 import { uncompress } from './snappy.js'
 
-export interface BlockPlace {
+/** Where a block is in its table. LevelDB calls this a handle. */
+export interface BlockHandle {
   readonly offset: number
   readonly length: number
 }
 
-export interface TableBlock extends BlockPlace {
+export interface TableBlock extends BlockHandle {
   /** False for the parts that only help to find entries. */
   readonly hasEntries: boolean
   readonly isIntact: boolean
@@ -22,8 +23,8 @@ export interface TableBlock extends BlockPlace {
 }
 
 interface Footer {
-  readonly filters: BlockPlace
-  readonly index: BlockPlace
+  readonly filters: BlockHandle
+  readonly index: BlockHandle
 }
 
 export const trailerBytes = 5
@@ -52,7 +53,7 @@ export class Table {
     }
     let from: Buffer | undefined
     for (const [key, value] of pairsOfBlock(this.#content(footer.index))) {
-      const { offset, length } = placeIn(new Fields(value))
+      const { offset, length } = handleIn(new Fields(value))
       const to = userKey(key)
       yield {
         offset,
@@ -67,33 +68,33 @@ export class Table {
     const isIntact = this.#check(footer.filters)
     yield { ...footer.filters, hasEntries: false, isIntact }
     for (const [, value] of isIntact ? pairsOfBlock(this.#content(footer.filters)) : []) {
-      const place = placeIn(new Fields(value))
-      yield { hasEntries: false, isIntact: this.#check(place), ...place }
+      const handle = handleIn(new Fields(value))
+      yield { hasEntries: false, isIntact: this.#check(handle), ...handle }
     }
   }
 
   /** The entries of an intact data block, in the order of their keys. */
-  entries(block: BlockPlace): LevelEntry[] {
+  entries(block: BlockHandle): LevelEntry[] {
     return entriesOfBlock(this.#content(block))
   }
 
-  #content(place: BlockPlace): Buffer {
-    return contentOf(this.#file, place)
+  #content(handle: BlockHandle): Buffer {
+    return contentOf(this.#file, handle)
   }
 
-  #matches(place: BlockPlace): boolean {
-    return matchesChecksum(this.#file, place)
+  #matches(handle: BlockHandle): boolean {
+    return matchesChecksum(this.#file, handle)
   }
 
   /** True if a block is intact, or is so after the correction of one bit. */
-  #check(place: BlockPlace): boolean {
-    if (endOf(place) > this.#file.length) return false
-    if (this.#matches(place)) return true
-    if (place.length > correctedBytesMax) return false
-    const bit = flippedBit(this.#file.subarray(place.offset, endOf(place)))
+  #check(handle: BlockHandle): boolean {
+    if (endOf(handle) > this.#file.length) return false
+    if (this.#matches(handle)) return true
+    if (handle.length > correctedBytesMax) return false
+    const bit = flippedBit(this.#file.subarray(handle.offset, endOf(handle)))
     if (bit === undefined) return false
-    const unpacks = (): boolean => unlessInvalid(() => this.#content(place)) !== undefined
-    return this.#correct({ offset: place.offset + bit.offset, mask: bit.mask }, unpacks)
+    const unpacks = (): boolean => unlessInvalid(() => this.#content(handle)) !== undefined
+    return this.#correct({ offset: handle.offset + bit.offset, mask: bit.mask }, unpacks)
   }
 
   #footer(): Footer | undefined {
@@ -129,31 +130,33 @@ export function decodeFooter(bytes: Buffer, tableBytes: number): Footer | undefi
   if (bytes.length < footerBytes || !magic.equals(bytes.subarray(-magic.length))) return undefined
   return unlessInvalid(() => {
     const fields = new Fields(bytes)
-    const [filters, index] = [placeIn(fields), placeIn(fields)]
+    const [filters, index] = [handleIn(fields), handleIn(fields)]
     const fits = endOf(filters) === index.offset && endOf(index) === tableBytes - footerBytes
     return fits ? { filters, index } : undefined
   })
 }
 
-export function matchesChecksum(bytes: Buffer, place: BlockPlace): boolean {
-  const at = endOf(place) - 4
-  return at + 4 <= bytes.length && bytes.readUInt32LE(at) === levelChecksum(bytes, place.offset, at)
+export function matchesChecksum(bytes: Buffer, handle: BlockHandle): boolean {
+  const at = endOf(handle) - 4
+  return (
+    at + 4 <= bytes.length && bytes.readUInt32LE(at) === levelChecksum(bytes, handle.offset, at)
+  )
 }
 
-export function isCompressed(bytes: Buffer, { offset, length }: BlockPlace): boolean {
+export function isCompressed(bytes: Buffer, { offset, length }: BlockHandle): boolean {
   return bytes[offset + length] === compressed
 }
 
-export function contentOf(bytes: Buffer, place: BlockPlace): Buffer {
-  const stored = bytes.subarray(place.offset, place.offset + place.length)
-  return isCompressed(bytes, place) ? uncompress(stored) : stored
+export function contentOf(bytes: Buffer, handle: BlockHandle): Buffer {
+  const stored = bytes.subarray(handle.offset, handle.offset + handle.length)
+  return isCompressed(bytes, handle) ? uncompress(stored) : stored
 }
 
-export function placeIn(fields: Fields): BlockPlace {
+export function handleIn(fields: Fields): BlockHandle {
   return { offset: fields.varint(), length: fields.varint() }
 }
 
-export function endOf({ offset, length }: BlockPlace): number {
+export function endOf({ offset, length }: BlockHandle): number {
   return offset + length + trailerBytes
 }
 

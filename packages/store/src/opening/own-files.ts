@@ -9,7 +9,7 @@ import { syncDirectory } from '../system/files.js'
 import { breakHardLink, removeUnfinishedCopies } from '../system/hard-links.js'
 
 /**
- * Tables and the runs of the index never change, and `state` is replaced as a whole. The segments before the
+ * Tables and the files of the event index never change, and `state` is replaced as a whole. The segments before the
  * checkpoint change only in an erasure, which separates them itself.
  */
 export async function ownChangingFiles(

@@ -33,7 +33,7 @@ import { type Reached, readWatermark, watermarkName } from '../segments/watermar
 export interface Recovered {
   readonly state: StoreState
   readonly segments: Segments
-  /** The place behind the last group. LevelDB must get those from the checkpoint to here again. */
+  /** The position behind the last group. LevelDB must get those from the checkpoint to here again. */
   readonly end: Position
   /** True if some tables were not checked: the older ones of very many, or those that the log reads later. */
   readonly hasUnchecked: boolean
@@ -115,7 +115,7 @@ function checkState(location: string, state: StoreState | undefined, reached: Re
   if (state.flushed.group < reached.checkpoint) throw outdated(location)
 }
 
-/** Lists the files of LevelDB, and checks that its tables reach the checkpoint. */
+/** Lists the files of LevelDB, and checks that its tables have all writes before the checkpoint. */
 async function levelFilesFor(location: string, state: StoreState): Promise<LevelFiles> {
   const files = await listLevelFiles(location)
   if (files === undefined) throw damageError(missing(join(location, 'CURRENT')))

@@ -26,7 +26,7 @@ export interface Ending {
 }
 
 /**
- * Reads the groups behind a place, and changes nothing. Rejects with GOETHE_CORRUPT if a group is damaged or
+ * Reads the groups behind a position, and changes nothing. Rejects with GOETHE_CORRUPT if a group is damaged or
  * missing that was durable. All groups up to `durable` were.
  */
 export async function findEnd(
@@ -92,7 +92,7 @@ export async function cutToEnd(segments: Segments, { written, dropped }: Ending)
   if (written.length > 0) await segments.sync()
 }
 
-/** Calls `use` with the groups behind a place, in their order. */
+/** Calls `use` with the groups behind a position, in their order. */
 export async function replay(
   segments: Segments,
   from: Position,

@@ -19,7 +19,7 @@ import { PinnedDirectory } from '../directory/pinned-directory.js'
 import { segmentNumber } from '../segments/segment.js'
 import { readState } from '../format/store-state.js'
 
-/** Locks, sockets and LevelDB's diary are not part of the log. */
+/** Locks, sockets and LevelDB's file of messages are not part of the log. */
 const ofLog = /^(CURRENT|MANIFEST-\d+|\d+\.(log|ldb|sst)|goethe\.(durable|upgrade))$/
 
 interface OpenedDatabase {

@@ -38,7 +38,7 @@ export async function readLevelFiles(
   versions: Versions,
   needsLogs: boolean,
 ): Promise<LevelLosses> {
-  const found = await levelFilesIn(original.reach())
+  const found = await levelFilesIn(original.pinnedPathOf())
   const names = new Map(found.tables.map(({ number, name }) => [number, name]))
   const manifest = await readManifest(original, found)
   const losses: LevelLosses = { holes: [], logs: [], isListed: manifest !== undefined }

@@ -65,8 +65,8 @@ export class Original {
     return this.#folder !== ''
   }
 
-  /** Reaches a file of the store also while its path leads elsewhere. Otherwise the file would count as lost. */
-  reach(name = ''): string {
+  /** Returns a path that leads to a file of the store even if its usual path leads elsewhere. Otherwise the file would count as lost. */
+  pinnedPathOf(name = ''): string {
     try {
       return this.#pinned.pathOf(this.#folder, name)
     } catch (error) {
@@ -76,12 +76,12 @@ export class Original {
   }
 
   async list(folder: string): Promise<string[]> {
-    return ((await unlessMissing(readdir(this.reach(folder)))) ?? []).sort()
+    return ((await unlessMissing(readdir(this.pinnedPathOf(folder)))) ?? []).sort()
   }
 
   /** Resolves with undefined if the file is missing. */
   async readAll(name: string): Promise<Buffer | undefined> {
-    const found = await unlessMissing(stat(this.reach(name)))
+    const found = await unlessMissing(stat(this.pinnedPathOf(name)))
     return found && this.read(name, 0, found.size)
   }
 
@@ -126,7 +126,7 @@ export class Original {
   async #open(name: string): Promise<number | undefined> {
     if (this.#files.has(name)) return this.#files.get(name)
     if (this.#files.size === openMax) await this.#closeFiles()
-    const file = await unlessMissing(openFile(this.reach(name), 'r'))
+    const file = await unlessMissing(openFile(this.pinnedPathOf(name), 'r'))
     if (file !== undefined) this.#files.set(name, file)
     this.check()
     return file

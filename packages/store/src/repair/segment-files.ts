@@ -15,7 +15,7 @@ import { crc32 } from 'node:zlib'
 import { isGoetheError } from '@goethe/core'
 import { isCommitKey } from '@goethe/core/repair'
 import type { StoredOperation } from '../format/group.js'
-import { isSamePlace } from '../format/pointer.js'
+import { isSameLocation } from '../format/pointer.js'
 import { segmentName, segmentNumber } from '../segments/segment.js'
 import { type StoreState, readState, stateName } from '../format/store-state.js'
 import { type Reached, readWatermark } from '../segments/watermark.js'
@@ -40,7 +40,7 @@ export class SegmentFiles {
   readonly #numbers: readonly number[]
   /** The list of the segments, and the last group in LevelDB's tables. Undefined if its file is lost. */
   readonly state: StoreState | undefined
-  /** How far the segments must reach. Undefined if its file is lost. */
+  /** The position up to which the segments must have data. Undefined if its file is lost. */
   readonly watermark: Reached | undefined
   /** The numbers of the intact groups, in ascending order. */
   readonly runs: GroupRun[] = []
@@ -69,7 +69,7 @@ export class SegmentFiles {
     const names = await original.list('segments')
     const numbers = names.flatMap((name) => segmentNumber(name) ?? [])
     const state = await readIntactState(original)
-    const watermark = await unlessUnreadable(readWatermark(original.reach()))
+    const watermark = await unlessUnreadable(readWatermark(original.pinnedPathOf()))
     const hasStateFile = names.includes(stateName)
     if (state !== undefined) reportMissingSegments(original, state, numbers)
     else if (hasStateFile || watermark || numbers.length > 0) {
@@ -100,16 +100,16 @@ export class SegmentFiles {
     }
   }
 
-  /** Decodes a value from LevelDB: a pointer becomes the place of its large value, and any other value stays. */
+  /** Decodes a value from LevelDB: a pointer becomes the location of its large value, and any other value stays. */
   contentOf(value: Uint8Array | undefined): Content {
-    return value && (this.mark?.placeOf(value) ?? value)
+    return value && (this.mark?.locationOf(value) ?? value)
   }
 
   /** Whether a value from LevelDB matches a version from the segments. Of an erased version, only the length is left. */
   matches(value: Uint8Array | undefined, { content, isErased }: SegmentVersion): boolean {
     const inLevel = this.contentOf(value)
     if (inLevel === undefined || content === undefined) return inLevel === content
-    if ('segment' in inLevel) return 'segment' in content && isSamePlace(inLevel, content)
+    if ('segment' in inLevel) return 'segment' in content && isSameLocation(inLevel, content)
     if ('segment' in content) return false
     return isErased ? inLevel.length === content.length : Buffer.compare(inLevel, content) === 0
   }
@@ -174,7 +174,7 @@ export class SegmentFiles {
 
 /** Resolves with undefined if the file `state` is missing, unreadable or damaged. */
 function readIntactState(original: Original): Promise<StoreState | undefined> {
-  return unlessUnreadable(readState(original.reach('segments'))).catch((error: unknown) => {
+  return unlessUnreadable(readState(original.pinnedPathOf('segments'))).catch((error: unknown) => {
     if (isGoetheError(error, 'GOETHE_CORRUPT')) return undefined
     throw error
   })

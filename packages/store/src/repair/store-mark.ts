@@ -3,7 +3,7 @@
  * lost, the header of any group still gives away the CRC-32 of the mark, which is enough for both.
  */
 import { crc32 } from 'node:zlib'
-import { type ValuePlace, Pointers, markBytes } from '../format/pointer.js'
+import { type ValueLocation, Pointers, markBytes } from '../format/pointer.js'
 import { startValueOf } from './checksums.js'
 
 const zeros = new Uint8Array(markBytes)
@@ -42,10 +42,10 @@ export class StoreMark {
   }
 
   /** Returns undefined if the value is not a pointer. */
-  placeOf(value: Uint8Array): ValuePlace | undefined {
+  locationOf(value: Uint8Array): ValueLocation | undefined {
     const mark = value.subarray(0, markBytes)
-    const place = new Pointers(mark).decode(value)
-    return place !== undefined && crc32(mark) === this.#checksum ? place : undefined
+    const location = new Pointers(mark).decode(value)
+    return location !== undefined && crc32(mark) === this.#checksum ? location : undefined
   }
 }
 

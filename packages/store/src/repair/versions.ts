@@ -2,10 +2,10 @@
 import { deserialize, serialize } from 'node:v8'
 import type { Level } from '../write/level-writer.js'
 import { textOfKey } from '../keys.js'
-import type { ValuePlace } from '../format/pointer.js'
+import type { ValueLocation } from '../format/pointer.js'
 
-/** A value, the place of a large one, or undefined for a deletion. */
-export type Content = Uint8Array | ValuePlace | undefined
+/** A value, the location of a large one, or undefined for a deletion. */
+export type Content = Uint8Array | ValueLocation | undefined
 
 export interface LevelVersion {
   readonly value: Uint8Array | undefined

@@ -3,13 +3,13 @@ import { type GoetheError, isGoetheError } from '@goethe/core'
 import { crc32Of, mapped, noteCrc32 } from '@goethe/core/internal'
 import { damageError, damagedAt, missing } from '../damage.js'
 import { hasCode } from '../system/files.js'
-import type { ValuePlace, Pointers } from '../format/pointer.js'
+import type { ValueLocation, Pointers } from '../format/pointer.js'
 import { readNowMax } from './segment.js'
 import type { Segments } from './segments.js'
 
 /** Values this close to each other are read together. */
 const gapBytesMax = 16 * 1024
-const runBytesMax = 1024 * 1024
+const rangeBytesMax = 1024 * 1024
 
 /** The property that tells why an empty value stands in place of the stored one. */
 const damageKey = Symbol.for('@goethe/core/damage')
@@ -17,7 +17,8 @@ const damageKey = Symbol.for('@goethe/core/damage')
 /** Reads in the thread pool at a time. Each may keep a file open. */
 const readsMax = 16
 
-interface Run {
+/** The bytes of a segment that one read fetches. `members` has the indexes of the locations within them. */
+interface ByteRange {
   readonly segment: number
   readonly from: number
   to: number
@@ -35,8 +36,8 @@ export class ValueReader {
     this.#pointers = pointers
   }
 
-  /** The place that a stored value points to; undefined if it is the value itself. */
-  placeOf(stored: Uint8Array | undefined): ValuePlace | undefined {
+  /** The location that a stored value points to; undefined if it is the value itself. */
+  locationOf(stored: Uint8Array | undefined): ValueLocation | undefined {
     return stored && this.#pointers.decode(stored)
   }
 
@@ -44,58 +45,59 @@ export class ValueReader {
   resolve<Stored extends Uint8Array | undefined>(stored: readonly Stored[]): Promise<Stored[]> {
     return this.#fill(
       [...stored],
-      stored.map((value) => this.placeOf(value)),
+      stored.map((value) => this.locationOf(value)),
     )
   }
 
   /** Like `resolve`, but in place. Returns undefined if that might keep the event loop waiting. */
   resolveNow(stored: (Uint8Array | undefined)[]): (Uint8Array | undefined)[] | undefined {
-    const places = mapped(stored, (value) => this.placeOf(value))
-    const total = places.reduce((sum, place) => sum + (place?.length ?? 0), 0)
-    if (places.every((place) => place === undefined)) return stored
+    const locations = mapped(stored, (value) => this.locationOf(value))
+    const total = locations.reduce((sum, location) => sum + (location?.length ?? 0), 0)
+    if (locations.every((location) => location === undefined)) return stored
     if (total > readNowMax) return undefined
-    for (const run of runsOf(places)) {
-      const bytes = this.#segments.find(run.segment)?.readNow(run.from, run.to - run.from)
+    for (const range of rangesOf(locations)) {
+      const bytes = this.#segments.find(range.segment)?.readNow(range.from, range.to - range.from)
       if (bytes === undefined) return undefined
-      for (const member of run.members) stored[member] = this.#valueIn(bytes, run, places[member]!)
+      for (const member of range.members)
+        stored[member] = this.#valueIn(bytes, range, locations[member]!)
     }
     return stored
   }
 
-  /** Like `resolve`, for places. */
-  read(places: readonly ValuePlace[]): Promise<Uint8Array[]> {
-    return this.#fill<Uint8Array>([], places)
+  /** Like `resolve`, for locations. */
+  read(locations: readonly ValueLocation[]): Promise<Uint8Array[]> {
+    return this.#fill<Uint8Array>([], locations)
   }
 
   async #fill<Value>(
     values: Value[],
-    places: readonly (ValuePlace | undefined)[],
+    locations: readonly (ValueLocation | undefined)[],
   ): Promise<Value[]> {
-    const take = (run: Run, bytes: Buffer | string): void => {
-      for (const member of run.members)
-        values[member] = this.#valueIn(bytes, run, places[member]!) as Value
+    const take = (range: ByteRange, bytes: Buffer | string): void => {
+      for (const member of range.members)
+        values[member] = this.#valueIn(bytes, range, locations[member]!) as Value
     }
-    const later: Run[] = []
-    for (const run of runsOf(places)) {
-      const bytes = this.#segments.find(run.segment)?.readNow(run.from, run.to - run.from)
+    const later: ByteRange[] = []
+    for (const range of rangesOf(locations)) {
+      const bytes = this.#segments.find(range.segment)?.readNow(range.from, range.to - range.from)
       // The bytes are checked while the processor's cache has them.
-      if (bytes === undefined) later.push(run)
-      else take(run, bytes)
+      if (bytes === undefined) later.push(range)
+      else take(range, bytes)
     }
-    const readRun = async (run: Run): Promise<void> => {
-      const bytes = await this.#bytesOf(run)
-      if (typeof bytes !== 'string' || run.members.length === 1) return take(run, bytes)
+    const readRange = async (range: ByteRange): Promise<void> => {
+      const bytes = await this.#bytesOf(range)
+      if (typeof bytes !== 'string' || range.members.length === 1) return take(range, bytes)
       // An unreadable sector costs only its own value.
-      for (const member of run.members)
-        values[member] = (await this.read([places[member]!]))[0] as Value
+      for (const member of range.members)
+        values[member] = (await this.read([locations[member]!]))[0] as Value
     }
     for (let at = 0; at < later.length; at += readsMax)
-      await Promise.all(later.slice(at, at + readsMax).map(readRun))
+      await Promise.all(later.slice(at, at + readsMax).map(readRange))
     return values
   }
 
   /** Resolves with the reason if the bytes are lost. */
-  async #bytesOf({ segment: number, from, to }: Run): Promise<Buffer | string> {
+  async #bytesOf({ segment: number, from, to }: ByteRange): Promise<Buffer | string> {
     try {
       const segment = this.#segments.find(number)
       if (segment !== undefined) return await segment.read(from, to - from)
@@ -107,17 +109,17 @@ export class ValueReader {
     return missing(this.#segments.pathOf(number))
   }
 
-  #valueIn(bytes: Buffer | string, run: Run, place: ValuePlace): Uint8Array {
+  #valueIn(bytes: Buffer | string, range: ByteRange, location: ValueLocation): Uint8Array {
     if (typeof bytes === 'string') return this.#damaged(bytes)
-    const begin = place.offset - run.from
-    const value = bytes.subarray(begin, begin + place.length)
-    if (value.length === place.length && crc32Of(value, 0, value.length) === place.checksum) {
-      noteCrc32(value, place.checksum)
+    const begin = location.offset - range.from
+    const value = bytes.subarray(begin, begin + location.length)
+    if (value.length === location.length && crc32Of(value, 0, value.length) === location.checksum) {
+      noteCrc32(value, location.checksum)
       return value
     }
     const what =
-      value.length < place.length ? 'the file ends' : 'a value does not match its checksum'
-    return this.#damaged(damagedAt(this.#segments.pathOf(place.segment), place.offset, what))
+      value.length < location.length ? 'the file ends' : 'a value does not match its checksum'
+    return this.#damaged(damagedAt(this.#segments.pathOf(location.segment), location.offset, what))
   }
 
   #damaged(reason: string): Uint8Array {
@@ -137,29 +139,29 @@ export function checkIntact(value: Uint8Array | undefined): void {
   if (reason !== undefined) throw damageError(reason)
 }
 
-/** Groups the places that are read together. */
-function runsOf(places: readonly (ValuePlace | undefined)[]): Run[] {
+/** Groups the locations that are read together. */
+function rangesOf(locations: readonly (ValueLocation | undefined)[]): ByteRange[] {
   const order: number[] = []
-  for (let index = 0; index < places.length; index++)
-    if (places[index] !== undefined) order.push(index)
+  for (let index = 0; index < locations.length; index++)
+    if (locations[index] !== undefined) order.push(index)
   if (order.length > 1) {
     order.sort((one, other) => {
-      const [first, second] = [places[one]!, places[other]!]
+      const [first, second] = [locations[one]!, locations[other]!]
       return first.segment - second.segment || first.offset - second.offset
     })
   }
-  const runs: Run[] = []
+  const ranges: ByteRange[] = []
   for (const index of order) {
-    const { segment, offset, length } = places[index]!
-    const run = runs.at(-1)
+    const { segment, offset, length } = locations[index]!
+    const range = ranges.at(-1)
     const isNear =
-      run?.segment === segment &&
-      offset - run.to <= gapBytesMax &&
-      offset + length - run.from <= runBytesMax
+      range?.segment === segment &&
+      offset - range.to <= gapBytesMax &&
+      offset + length - range.from <= rangeBytesMax
     if (isNear) {
-      run.to = Math.max(run.to, offset + length)
-      run.members.push(index)
-    } else runs.push({ segment, from: offset, to: offset + length, members: [index] })
+      range.to = Math.max(range.to, offset + length)
+      range.members.push(index)
+    } else ranges.push({ segment, from: offset, to: offset + length, members: [index] })
   }
-  return runs
+  return ranges
 }

@@ -1,5 +1,5 @@
 /**
- * The file `goethe.durable` says how far the segments must reach. Without it, a segment that has lost its end
+ * The file `goethe.durable` says up to which position the segments must have data. Without it, a segment that has lost its end
  * would look like one that a crash has cut off. It lies among LevelDB's files, and so also ties these to
  * their segments.
  *

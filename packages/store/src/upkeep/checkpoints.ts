@@ -1,4 +1,4 @@
-/** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables reach it. */
+/** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables have all writes before it. */
 import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Serial, assert } from '@goethe/core/internal'
@@ -52,7 +52,7 @@ export class Checkpoints {
     await this.store({ isClean: false, proof: { group: 0, firstLog } })
   }
 
-  /** Has LevelDB write its buffer to a table and compact a range, and stores the place that the tables reach. */
+  /** Has LevelDB write its buffer to a table and compact a range, and stores the position up to which the tables have all writes. */
   async make(range?: KeyRange, changes: Partial<StoreState> = {}): Promise<void> {
     const { writer, level, segments, watermark, splitKeys, events } = this.#parts
     if (range !== undefined || flushMayCompact(level)) await this.#checks.before(range ?? 'level 0')

@@ -1,4 +1,4 @@
-/** Builds the event index if the store has none or an outdated one, and merges its runs. */
+/** Builds the event index if the store has none or an outdated one, and merges its sorted files, the runs. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { Serial } from '@goethe/core/internal'
 import type { FileProblem } from '../damage.js'
@@ -148,7 +148,7 @@ export class EventIndexUpkeep {
     if (builtTo === undefined) return true
     const { blocks, isAtEnd } = await storedBlocks(this.parts, new LevelView(this.parts), builtTo)
     if ((await splitKeys.arePending()) || generation !== events.generation) return false
-    for (const { key, value, place } of blocks) events.extend(key, value, place)
+    for (const { key, value, location } of blocks) events.extend(key, value, location)
     return isAtEnd
   }
 }

@@ -1,19 +1,19 @@
 /** Finds large values, and tells which of them are in use. */
 import type { AbstractSnapshot } from 'abstract-level'
 import { LevelView } from '../leveldb/level-view.js'
-import { type ValuePlace, isSamePlace } from '../format/pointer.js'
+import { type ValueLocation, isSameLocation } from '../format/pointer.js'
 import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
 import type { WalkedGroup } from '../segments/walk.js'
 
-export interface PlacedValue extends ValuePlace {
+export interface LocatedValue extends ValueLocation {
   readonly key: Uint8Array
 }
 
 const entriesPerRead = 1000
 
 /** The large values that some groups put. */
-export function valuesIn({ number }: Segment, groups: readonly WalkedGroup[]): PlacedValue[] {
+export function valuesIn({ number }: Segment, groups: readonly WalkedGroup[]): LocatedValue[] {
   return groups.flatMap(({ offset, operations }) =>
     operations.flatMap((one) => {
       if (one.type !== 'large') return []
@@ -26,15 +26,15 @@ export function valuesIn({ number }: Segment, groups: readonly WalkedGroup[]): P
 /** Those of the values to which LevelDB points. */
 export async function usedAmong(
   parts: StoreParts,
-  candidates: readonly PlacedValue[],
+  candidates: readonly LocatedValue[],
   snapshot?: AbstractSnapshot,
-): Promise<PlacedValue[]> {
+): Promise<LocatedValue[]> {
   const stored = await new LevelView(parts, undefined, snapshot).getMany(
     candidates.map(({ key }) => key),
   )
   return candidates.filter((candidate, at) => {
-    const place = parts.values.placeOf(stored[at])
-    return place !== undefined && isSamePlace(place, candidate)
+    const location = parts.values.locationOf(stored[at])
+    return location !== undefined && isSameLocation(location, candidate)
   })
 }
 
@@ -42,7 +42,7 @@ export async function usedAmong(
 export async function* allUsed(
   parts: StoreParts,
   snapshot?: AbstractSnapshot,
-): AsyncGenerator<PlacedValue[], void, undefined> {
+): AsyncGenerator<LocatedValue[], void, undefined> {
   const { values, journal } = parts
   const entries = new LevelView(parts, undefined, snapshot).reads({
     highWaterMarkBytes: 256 * 1024,
@@ -52,8 +52,8 @@ export async function* allUsed(
       const some = await entries.nextv(entriesPerRead)
       if (some.length === 0) return
       yield some.flatMap(([key, value]) => {
-        const place = values.placeOf(value)
-        return place === undefined || journal.has(key) ? [] : { key, ...place }
+        const location = values.locationOf(value)
+        return location === undefined || journal.has(key) ? [] : { key, ...location }
       })
     }
   } finally {
@@ -66,8 +66,8 @@ export async function usedIn(
   parts: StoreParts,
   { number }: Segment,
   snapshot?: AbstractSnapshot,
-): Promise<PlacedValue[]> {
-  const used: PlacedValue[] = []
+): Promise<LocatedValue[]> {
+  const used: LocatedValue[] = []
   for await (const some of allUsed(parts, snapshot)) {
     used.push(...some.filter(({ segment }) => segment === number))
   }

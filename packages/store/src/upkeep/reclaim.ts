@@ -7,7 +7,7 @@
 import { assert } from '@goethe/core/internal'
 import { freeBytesIn } from '../system/files.js'
 import { copyMark } from '../segments/upload-backlog.js'
-import { type PlacedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
+import { type LocatedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
 import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
 import { damageOf } from '../segments/value-reader.js'
@@ -146,7 +146,7 @@ export class Reclaim {
   }
 
   /** Writes those of the values again that are still in use. Resolves with false if one is damaged. */
-  async #move(candidates: readonly PlacedValue[]): Promise<boolean> {
+  async #move(candidates: readonly LocatedValue[]): Promise<boolean> {
     const { values, writer, splitKeys, backlog } = this.#parts
     const isMoved = await writer.exclusively(async () => {
       const used = await usedAmong(this.#parts, candidates)

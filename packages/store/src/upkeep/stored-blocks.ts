@@ -1,7 +1,7 @@
 /** Reads the commits and the blocks, and the entries between them, in the order of their keys, a step at a time. */
 import type { LevelView } from '../leveldb/level-view.js'
 import { successor } from '../keys.js'
-import type { ValuePlace } from '../format/pointer.js'
+import type { ValueLocation } from '../format/pointer.js'
 import type { StoreParts } from '../store-parts.js'
 
 /** During a build of the event index, appends wait for a step. */
@@ -12,7 +12,7 @@ interface StoredBlock {
   readonly key: Uint8Array
   /** Empty if it is damaged. */
   readonly value: Uint8Array
-  readonly place: ValuePlace | undefined
+  readonly location: ValueLocation | undefined
 }
 
 export async function storedBlocks(
@@ -32,7 +32,7 @@ export async function storedBlocks(
     let bytes = 0
     entries = all.filter(([, stored]) => {
       const fits = bytes < stepBytesMax
-      bytes += values.placeOf(stored)?.length ?? 0
+      bytes += values.locationOf(stored)?.length ?? 0
       return fits
     })
     isAtEnd = entries.length === all.length && (await reads.nextv(1)).length === 0
@@ -41,7 +41,7 @@ export async function storedBlocks(
   }
   const found = await values.resolve(entries.map(([, stored]) => stored))
   const blocks = entries.map(([key, stored], at) => {
-    return { key, value: found[at]!, place: values.placeOf(stored) }
+    return { key, value: found[at]!, location: values.locationOf(stored) }
   })
   return { blocks, isAtEnd }
 }

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { type FileProblem, damagedAt, describeKey, missing } from '../damage.js'
 import { unlessMissing } from '../system/files.js'
-import { type PlacedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
+import { type LocatedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
 import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import { lostKeys } from './lost-keys.js'
 import type { Segment } from '../segments/segment.js'
@@ -74,7 +74,7 @@ async function checkSegment(parts: StoreParts, segment: Segment): Promise<string
   const size = await sizeOf(parts, path)
   if (size === undefined) return [missing(path)]
   const found = size < end ? [damagedAt(path, size, `it ends there, but had ${end} bytes`)] : []
-  const checkValues = async (used: readonly PlacedValue[]): Promise<void> => {
+  const checkValues = async (used: readonly LocatedValue[]): Promise<void> => {
     for (const [at, value] of (await parts.values.read(used)).entries()) {
       const reason = damageOf(value)
       if (reason !== undefined) found.push(`${reason}; its key is ${describeKey(used[at]!.key)}`)

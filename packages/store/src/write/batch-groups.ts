@@ -3,7 +3,7 @@ import type { DerivedIndex } from '../event-index/derived-index.js'
 import { type EncodedGroup, type Operation, encodeGroup } from '../format/group.js'
 import type { JournalEntries } from './journal-entries.js'
 import type { LevelEntry } from '../leveldb/pending-entries.js'
-import type { ValuePlace, Pointers } from '../format/pointer.js'
+import type { ValueLocation, Pointers } from '../format/pointer.js'
 import type { Segment } from '../segments/segment.js'
 import type { WalkedGroup } from '../segments/walk.js'
 import type { WrittenOnce } from '../format/written-once.js'
@@ -56,8 +56,8 @@ export class BatchGroups {
       const found = this.#options.journal.offsetOf(value, entry, segment.number)
       return found === undefined ? undefined : offset - found
     }
-    const place = { number, durable, salt: segment.salt, distanceOf }
-    return encodeGroup(operations, this.#isLarge, place)
+    const context = { number, durable, salt: segment.salt, distanceOf }
+    return encodeGroup(operations, this.#isLarge, context)
   }
 
   /** Counts the values of a written group, and adds its entries to `entries`. */
@@ -78,12 +78,16 @@ export class BatchGroups {
         segment.live += value.length
         operation.isReleased = true
       } else if (type === 'put') segment.noteUnused(0)
-      const place = value && placeOf(value, segment, offset)
+      const location = value && locationOf(value, segment, offset)
       const bytes = type === 'put' ? operation.value : undefined
-      if (isEntry && type === 'put') journal.add(key, operation.value, place!)
+      if (isEntry && type === 'put') journal.add(key, operation.value, location!)
       else if (isEntry) onTrimmed()
-      else events.note(key, bytes, place)
-      entries.push({ key, value: place === undefined ? bytes : pointers.encode(place), replaces })
+      else events.note(key, bytes, location)
+      entries.push({
+        key,
+        value: location === undefined ? bytes : pointers.encode(location),
+        replaces,
+      })
     }
   }
 
@@ -91,7 +95,7 @@ export class BatchGroups {
   async noteFound(
     segment: Segment,
     groups: readonly WalkedGroup[],
-    read: (places: readonly ValuePlace[]) => Promise<Uint8Array[]>,
+    read: (locations: readonly ValueLocation[]) => Promise<Uint8Array[]>,
   ): Promise<LevelEntry[]> {
     const { events, journal, pointers } = this.#options
     segment.noteUnused(0)
@@ -99,25 +103,26 @@ export class BatchGroups {
       operations.map((one) => ({
         key: one.key,
         small: one.type === 'put' ? one.value : undefined,
-        place: one.type === 'large' ? placeOf(one, segment, offset) : undefined,
+        location: one.type === 'large' ? locationOf(one, segment, offset) : undefined,
       })),
     )
     const blocks = found.filter(({ key }) => events.covers(key))
-    const large = (await read(blocks.flatMap(({ place }) => place ?? []))).reverse()
-    for (const { key, small, place } of blocks) events.note(key, place ? large.pop() : small, place)
-    return found.map(({ key, small, place }) => {
+    const large = (await read(blocks.flatMap(({ location }) => location ?? []))).reverse()
+    for (const { key, small, location } of blocks)
+      events.note(key, location ? large.pop() : small, location)
+    return found.map(({ key, small, location }) => {
       const replaces = !journal.has(key)
-      if (place !== undefined && replaces) segment.live += place.length
-      return { key, value: place === undefined ? small : pointers.encode(place), replaces }
+      if (location !== undefined && replaces) segment.live += location.length
+      return { key, value: location === undefined ? small : pointers.encode(location), replaces }
     })
   }
 }
 
 /** `begin` is where the group of the value begins. */
-function placeOf(
-  { offset, length, checksum }: Omit<ValuePlace, 'segment'>,
+function locationOf(
+  { offset, length, checksum }: Omit<ValueLocation, 'segment'>,
   segment: Segment,
   begin: number,
-): ValuePlace {
+): ValueLocation {
   return { segment: segment.number, offset: begin + offset, length, checksum }
 }

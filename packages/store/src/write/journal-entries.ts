@@ -4,16 +4,16 @@
  * events are on the disk only once.
  */
 import type { LevelView } from '../leveldb/level-view.js'
-import type { ValuePlace, Pointers } from '../format/pointer.js'
+import type { ValueLocation, Pointers } from '../format/pointer.js'
 import { startsWith } from '../format/written-once.js'
 
 /** The default of the option `journalPrefix`. Programs that create the store of a member rely on it. */
 export const journalPrefix = '!cluster!entry:'
 
-type Beginning = Pick<ValuePlace, 'segment' | 'offset'>
+type Beginning = Pick<ValueLocation, 'segment' | 'offset'>
 
 export class JournalEntries {
-  readonly #places = new WeakMap<Uint8Array, Beginning>()
+  readonly #locations = new WeakMap<Uint8Array, Beginning>()
   /** No entry has a lower key. A search from here need not skip the deleted ones. */
   #lowest: Uint8Array
   readonly #prefix: Buffer
@@ -30,8 +30,8 @@ export class JournalEntries {
     return startsWith(key, this.#prefix)
   }
 
-  add(key: Uint8Array, entry: Uint8Array, place: Beginning): void {
-    this.#places.set(entry, place)
+  add(key: Uint8Array, entry: Uint8Array, location: Beginning): void {
+    this.#locations.set(entry, location)
     if (Buffer.compare(key, this.#lowest) < 0) this.#lowest = this.#prefix
   }
 
@@ -40,10 +40,10 @@ export class JournalEntries {
    * count, so that each segment names the keys of all its values.
    */
   offsetOf(value: Uint8Array, entry: Uint8Array, segment: number): number | undefined {
-    const place = this.#places.get(entry)
-    if (place?.segment !== segment || value.buffer !== entry.buffer) return undefined
+    const location = this.#locations.get(entry)
+    if (location?.segment !== segment || value.buffer !== entry.buffer) return undefined
     const at = value.byteOffset - entry.byteOffset
-    return at >= 0 && at + value.length <= entry.length ? place.offset + at : undefined
+    return at >= 0 && at + value.length <= entry.length ? location.offset + at : undefined
   }
 
   /** Finds the segment of the oldest entry. No write may be in progress. */

@@ -18,7 +18,7 @@ export type Level = ClassicLevel<Uint8Array, Uint8Array>
 /** The entries of one write to a segment. */
 interface Entries {
   readonly entries: readonly LevelEntry[]
-  /** The place behind the write. */
+  /** The position behind the write. */
   readonly position: Position
 }
 
@@ -79,7 +79,7 @@ export class LevelWriter {
     this.#applied = options.position
   }
 
-  /** LevelDB has everything before this place. */
+  /** LevelDB has everything before this position. */
   get applied(): Position {
     return this.#applied
   }
@@ -269,11 +269,11 @@ export class LevelWriter {
       const found = replaces ? stored[at++] : undefined
       const before = current.has(name) ? current.get(name) : found
       current.set(name, value)
-      const place = before && pointers.decode(before)
-      const segment = place && segments.find(place.segment)
+      const location = before && pointers.decode(before)
+      const segment = location && segments.find(location.segment)
       if (segment === undefined) continue
-      segment.noteUnused(place!.length)
-      this.#options.onUnused(place!.length)
+      segment.noteUnused(location!.length)
+      this.#options.onUnused(location!.length)
     }
   }
 }

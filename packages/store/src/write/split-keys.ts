@@ -19,7 +19,7 @@ export class SplitKeys {
   readonly #level: Level
   readonly #writer: Writer
   readonly #manifest: LiveManifest
-  readonly #mending = new Serial()
+  readonly #rewrites = new Serial()
   readonly #pending: SplitKey[] = []
 
   constructor(level: Level, writer: Writer, manifest: LiveManifest) {
@@ -30,7 +30,7 @@ export class SplitKeys {
 
   /** The last record of the MANIFEST that was read, unless one of its keys waits. */
   get mended(): StoreState['mended'] {
-    return this.#pending.length > 0 ? undefined : this.#manifest.place
+    return this.#pending.length > 0 ? undefined : this.#manifest.position
   }
 
   add(splits: readonly SplitKey[]): void {
@@ -45,7 +45,7 @@ export class SplitKeys {
 
   /** Writes the split keys again. */
   mend(): Promise<void> {
-    return this.#mending.run(async () => {
+    return this.#rewrites.run(async () => {
       if (!(await this.arePending())) return
       const count = this.#pending.length
       const splits = [

@@ -22,7 +22,7 @@ import { LevelView, type ViewedLevel } from '../leveldb/level-view.js'
 import { LevelWriter } from './level-writer.js'
 import type { LevelEntry, PendingEntries } from '../leveldb/pending-entries.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
-import type { ValuePlace } from '../format/pointer.js'
+import type { ValueLocation } from '../format/pointer.js'
 import { type Segment, smallBytes } from '../segments/segment.js'
 import type { Segments } from '../segments/segments.js'
 import type { SpareDescriptors } from '../system/spare-descriptors.js'
@@ -44,7 +44,7 @@ export interface WriterOptions extends BatchGroupsOptions, ViewedLevel {
   readonly loop: BusyLoop
   readonly segmentBytes: number
   readonly flushBytes: number
-  /** The place behind the last group. */
+  /** The position behind the last group. */
   readonly position: Position
   /** Called before the first write. */
   onFirstWrite(): Promise<void>
@@ -106,7 +106,7 @@ export class Writer {
     return this.#failure
   }
 
-  /** LevelDB has everything before this place. */
+  /** LevelDB has everything before this position. */
   get applied(): Position {
     return this.#level.applied
   }
@@ -234,11 +234,11 @@ export class Writer {
   }
 
   /**
-   * Runs a function that makes LevelDB write its buffer to a table. Resolves with the place up to which the
-   * tables have everything then, and what is known of the segments there. `onPlace` is called at that place.
+   * Runs a function that makes LevelDB write its buffer to a table. Resolves with the position up to which the
+   * tables have everything then, and what is known of the segments there. `onPosition` is called at that position.
    */
   async flush<Result>(
-    onPlace: () => void,
+    onPosition: () => void,
     writeTable: () => Promise<Result>,
   ): Promise<Flushed & { result: Result }> {
     const { segments } = this.#options
@@ -248,7 +248,7 @@ export class Writer {
       if (this.#failure !== undefined) throw this.#failure
       assert(this.applied.group === this.#group, 'LevelDB has all groups at a checkpoint')
       this.#level.beginFlush()
-      onPlace()
+      onPosition()
       return { flushed: this.#level.applied, segments: segments.facts }
     })
     let isWritten = false
@@ -304,7 +304,8 @@ export class Writer {
     groups: readonly WalkedGroup[],
     values: ValueReader,
   ): Promise<void> {
-    const read = (places: readonly ValuePlace[]): Promise<Uint8Array[]> => values.read(places)
+    const read = (locations: readonly ValueLocation[]): Promise<Uint8Array[]> =>
+      values.read(locations)
     await this.#level.repeat(await this.#groups.noteFound(segment, groups, read))
   }
 
