@@ -23,11 +23,12 @@ export class Catalog {
       )
     }
     for (const [name, given] of Object.entries(definitions)) {
-      const own = typeof given === 'object' && given !== null ? given : { version: 1, run: given }
-      checkOptions(own, ['version', 'run'])
-      checkFunction(`The workflow '${name}'`, own.run)
-      const version = checkNumber('version', own.version, { default: 1, min: 1 })
-      this.#byName.set(name, { name, version, run: own.run })
+      const versioned =
+        typeof given === 'object' && given !== null ? given : { version: 1, run: given }
+      checkOptions(versioned, ['version', 'run'])
+      checkFunction(`The workflow '${name}'`, versioned.run)
+      const version = checkNumber('version', versioned.version, { default: 1, min: 1 })
+      this.#byName.set(name, { name, version, run: versioned.run })
     }
   }
 

@@ -1,4 +1,4 @@
-import { upkeepConcurrency } from './tuning.js'
+import { maintenanceConcurrency } from './tuning.js'
 
 /** Calls a function for each item, a few at a time. It rejects only after all calls that have begun are over. */
 export async function inParallel<Item>(
@@ -6,7 +6,7 @@ export async function inParallel<Item>(
   work: (item: Item) => Promise<unknown>,
 ): Promise<void> {
   const remaining = [...items].values()
-  const loops = Array.from({ length: upkeepConcurrency }, async () => {
+  const loops = Array.from({ length: maintenanceConcurrency }, async () => {
     for (const item of remaining) await work(item)
   })
   for (const loop of await Promise.allSettled(loops)) {

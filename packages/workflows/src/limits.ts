@@ -49,7 +49,10 @@ export const crashesMax = 5
 /** A run stops after no worker's code has fitted it for this long. That leaves time for a rolling update or a rollback. */
 export const heldMsMax = 20 * 60_000
 
-/** From this many interruptions on, runs take turns. So a run that crashes its process takes no other with it. */
+/**
+ * From this many interruptions on, a worker executes such runs one at a time. So a run that crashes its process does
+ * not get the others stopped too.
+ */
 export const crashesUntilAlone = 3
 
 /** Runs that one call of `list` loads, however few of them it returns. */

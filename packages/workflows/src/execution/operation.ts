@@ -1,3 +1,4 @@
+/** The interface between an execution and the kinds of operations: steps, appends, decisions, waits and children. */
 import type { Catalog } from '../catalog.js'
 import type { Change } from '../journal/changes.js'
 import type { FailingUndos } from '../undo/failing-undos.js'
@@ -16,7 +17,7 @@ export interface Operation extends Traits {
 }
 
 export interface Scope {
-  /** The name with its counter. */
+  /** The operation's name in the journal. A repeated name has a counter, as in `poll~2`. */
   readonly name: string
   readonly writer: RunWriter
   readonly replay: Replay

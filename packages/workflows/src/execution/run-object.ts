@@ -1,3 +1,7 @@
+/**
+ * Builds the object `run` that a workflow's function gets. Each method opens an operation in the replay. `surplus`
+ * holds the arguments beyond a method's last parameter: an undo among them would be ignored, so it stops the run.
+ */
 import type { BasicLogApi, EventQuery } from '@goethe/core'
 import type { Definition } from '../catalog.js'
 import type { RunState } from '../journal/run-state.js'

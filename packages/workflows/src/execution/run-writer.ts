@@ -1,4 +1,10 @@
-/** One worker's view of one run. It writes only if that view is complete, so it needs no lease to be safe. */
+/**
+ * Writes the changes of one run with optimistic concurrency. Each write has the condition that the journal has no event
+ * of the run after `view.fence`, the id up to which this worker knows it. So it needs no lease to be safe.
+ *
+ * After a conflict, it loads the new events. If they are only wake-ups, which anybody may append, it tries again. A
+ * record, such as the outcome of a step, means that another worker executes the run.
+ */
 import type { AppendEntry } from '@goethe/core'
 import { Serial } from '@goethe/core/internal'
 import type { Change } from '../journal/changes.js'
@@ -24,9 +30,12 @@ export class RunWriter {
   view: View
   /** Counts the times that `state` has got wake-ups which this worker did not write. */
   reloads = 0
-  /** These go into the next record, so they cost no write of their own. */
+  /**
+   * The unstored lists of the operations that the function has begun after each outcome. They go into the next record,
+   * so they cost no write of their own.
+   */
   readonly reactions: Reaction[] = []
-  readonly #turns = new Serial()
+  readonly #serial = new Serial()
   #isContinued = false
 
   /** `state` must be loaded after the event with the id `loadedAfter` was stored. */
@@ -44,7 +53,7 @@ export class RunWriter {
     given: Change | (() => Change | Promise<Change>),
     others: readonly AppendEntry[] = [],
   ): Promise<boolean> {
-    return this.#turns.run(async () => {
+    return this.#serial.run(async () => {
       const { end } = this.state
       if (end !== undefined || this.#isContinued) throw new Superseded()
       for (;;) {
@@ -64,7 +73,7 @@ export class RunWriter {
 
   /** Loads the wake-ups that have come since the last read or write. */
   async refresh(): Promise<void> {
-    await this.#turns.run(async () => {
+    await this.#serial.run(async () => {
       const newEntries = await this.journal.entriesAfter(this.state.id, this.view.fence)
       if (newEntries.length > 0 && !this.#addWakeUps(newEntries)) await this.#loadAgain()
     })

@@ -14,7 +14,8 @@ export interface Finished {
 export class RunningOperations {
   readonly #controllers = new Map<string, AbortController>()
   #finished: Finished[] = []
-  #lookingWaits = 0
+  /** The number of waits that are looking in the log whether they are over. */
+  #checkingWaits = 0
   #failure: { readonly error: unknown } | undefined
   #wake: (() => void) | undefined
 
@@ -30,10 +31,10 @@ export class RunningOperations {
   launch({ name, operation }: Begun<Operation>, shared: Omit<Scope, 'name' | 'signal'>): void {
     const controller = new AbortController()
     this.#controllers.set(name, controller)
-    if (operation.isWait) this.#lookingWaits++
+    if (operation.isWait) this.#checkingWaits++
     const advance = async (): Promise<void> => {
       const change = await operation.advance({ name, signal: controller.signal, ...shared })
-      if (operation.isWait) this.#lookingWaits--
+      if (operation.isWait) this.#checkingWaits--
       this.#finished.push({ name, change })
       this.#wake?.()
     }
@@ -53,7 +54,7 @@ export class RunningOperations {
       })
       cancelTimer?.()
     }
-    while (this.#lookingWaits > 0 && this.#failure === undefined) {
+    while (this.#checkingWaits > 0 && this.#failure === undefined) {
       await new Promise<void>((resolve) => (this.#wake = resolve))
     }
     if (this.size > this.#finished.length) await nextTurn()
@@ -81,7 +82,7 @@ export class RunningOperations {
   }
 }
 
-/** A step has finished only now, so it comes after the waits. */
+/** Sorts waits by the id of the event or timer that has ended them. A step has finished only now, so it comes last. */
 function byCause(one: Finished, other: Finished): number {
   const [first, second] = [one.change?.causeId ?? Infinity, other.change?.causeId ?? Infinity]
   return Number(first > second) - Number(first < second)

@@ -1,4 +1,7 @@
-/** The way from the end of a function to the end of a run that has something to undo. */
+/**
+ * Takes a run from the end of its function to its own end, if it has operations to undo. The function's end is stored
+ * first, with the names of those operations. The undos then run from the journal alone. `debts` are the stored undos.
+ */
 import { stoppage, storedError } from '../errors.js'
 import { type Change, completed, endedUndone, merged } from '../journal/changes.js'
 import { namesInDebt } from '../journal/debts.js'

@@ -5,8 +5,8 @@ type Event = Pick<LogEvent, 'type' | 'tags'>
 
 /** True if both queries match the event by the same tags. Waits with other tags are about other things. */
 export function matchAlike(event: Event, one: string, other: string): boolean {
-  const own = matchingTags(event, one)
-  return matchingTags(event, other).some((tags) => own.includes(tags))
+  const firstTags = matchingTags(event, one)
+  return matchingTags(event, other).some((tags) => firstTags.includes(tags))
 }
 
 /** One text for each item of the query that matches the event. */

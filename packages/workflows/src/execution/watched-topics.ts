@@ -1,6 +1,7 @@
 /**
- * A wait also finds the events from before it, which no hold keeps. An age can be longer than any run, but a burst reaches
- * a `count` or `bytes` at once. So a worker refuses those, and its waits notice one that is set later.
+ * Guards `waitFor` against retention. A wait also finds the events from before it, which no hold protects. A retention
+ * by age can be longer than any run, but a burst of events reaches one by `count` or `bytes` at once. So a worker
+ * refuses to watch a topic with such a retention, and its waits notice one that is set later.
  */
 import { ArgumentError, type BasicLogApi, type ReadTopics } from '@goethe/core'
 import { completenessOf, literally, lostTopic } from '@goethe/core/internal'
@@ -14,7 +15,7 @@ export async function checkWatched(log: BasicLogApi, topic: string): Promise<voi
 }
 
 /** The reason to hold a wait that has just found no event after this id, if such a retention may have removed it. */
-export async function doubtOfWait(
+export async function reasonToHoldWait(
   log: BasicLogApi,
   topics: readonly string[],
   after: bigint,

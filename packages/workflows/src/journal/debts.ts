@@ -1,4 +1,7 @@
-/** What the stored undos of a run amount to. Workers and operators' tools share this. */
+/**
+ * Finds what a run must undo. A "debt" is the `undo` that an operation has declared, as the journal stores it: a
+ * compensation, as in a saga. Workers and operators' tools share this.
+ */
 import type { RunState } from './run-state.js'
 
 /** The name of the child that undoes an operation. No name of the application has a '#'. */

@@ -1,4 +1,7 @@
-/** A delayed run begins with a quiet `Started`, which takes its id and wakes no worker. A timer appends the real one. */
+/**
+ * The start of a run with `delayMs`. It begins with a "quiet" `Started`: a copy under another type, which reserves the
+ * run's id and wakes no worker. A scheduled event appends the real `Started` when the delay is over.
+ */
 import type { ConflictingEvents, WaitingEvent } from '@goethe/core'
 import type { Change } from './changes.js'
 import {

@@ -1,4 +1,10 @@
-/** The topic that has all runs. Every read is linearizable, because a run must never miss its own records. */
+/**
+ * Reads and writes the topic that stores all runs. Every read is linearizable, because a run must never miss its own
+ * records.
+ *
+ * A run has two kinds of events. A wake-up makes a worker execute the run, and anybody may append one. A record stores
+ * progress, such as the result of a step, and is appended only on the condition that its writer knows the whole run.
+ */
 import {
   type AppendEntry,
   type BasicLogApi,
@@ -82,10 +88,10 @@ export class Journal {
     const matchOf = (id: string): { tags: string[] } => ({ tags: [runTag(id)] })
     const limit = runsPerRead * shortRunEvents
     for (let at = 0; at < unique.length; at += runsPerRead) {
-      const part = unique.slice(at, at + runsPerRead)
-      let events = await this.read({ match: part.map(matchOf), limit }).toArray()
+      const batch = unique.slice(at, at + runsPerRead)
+      let events = await this.read({ match: batch.map(matchOf), limit }).toArray()
       if (events.length === limit)
-        events = (await Promise.all(part.map((id) => this.eventsOf(id, matchOf(id))))).flat()
+        events = (await Promise.all(batch.map((id) => this.eventsOf(id, matchOf(id))))).flat()
       for (const event of events) entries.get(runIdOf(event)!)?.push(entryOf(event))
     }
     return new Map([...entries].map(([id, own]) => [id, new RunState(id, own)]))
@@ -178,7 +184,7 @@ export async function unlessConflict<Result>(write: Promise<Result>): Promise<Re
   }
 }
 
-/** Resolves to undefined if the caller has no right to this call. */
+/** Resolves to undefined if the caller has no permission for this call. */
 export async function ifAllowed<Result>(call: Promise<Result>): Promise<Result | undefined> {
   try {
     return await call

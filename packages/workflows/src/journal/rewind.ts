@@ -1,4 +1,8 @@
-/** A retry takes errors back. What the function has done since the first of them stays stored, and may no longer fit. */
+/**
+ * Describes what a retry takes back, which is called a "rewind". A retry forgets the failed outcomes. But what the
+ * function has done since the first of them stays stored, and may no longer fit. This finds that later work from the
+ * journal's `reactions`, which list the operations that began after each outcome, so it needs no code.
+ */
 import { listOf } from '../errors.js'
 import type { Reactions } from './reactions.js'
 import { type RunData, isWorkKind } from './stored-form.js'
@@ -45,7 +49,10 @@ export function rewindOf(past: Past, undone: ReadonlySet<string>): Rewind | unde
   return { undone, outcomes, earlier, later, hasActed, doubtful: doubtfulOf(past, earlier, later) }
 }
 
-/** Finished work may have been a refund. And where names repeat, any outcome or key may go to another call. */
+/**
+ * The later operations for which a retry needs `force`. Finished work may have been a refund. And where names repeat,
+ * any outcome or idempotency key may go to another call.
+ */
 function doubtfulOf(
   { operations, isUndo }: Past,
   earlier: readonly string[],

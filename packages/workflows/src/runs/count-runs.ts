@@ -1,4 +1,7 @@
-/** Counts runs by the same candidates as a list, so that the two agree. */
+/**
+ * Implements `counts`. The journal has no index of states, so this reads candidates: the events or timers that a run in
+ * the wanted state must have. A list uses the same candidates, so that the two agree.
+ */
 import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
 import { entryOf, isNote, runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
@@ -66,7 +69,7 @@ async function find(journal: Journal, search: Search, found: Found): Promise<boo
   return false
 }
 
-/** The ends that no retry or start has followed. This spares a count the results of their steps. */
+/** The ends that no retry or start has followed. It does not load the runs, with the results of all their steps. */
 async function finalEnds(
   journal: Journal,
   ends: readonly Candidate[],
@@ -81,7 +84,8 @@ async function finalEnds(
     const lastStartOf = ({ id }: Candidate): bigint => {
       const start = starts.find((event) => runIdOf(event) === id)
       if (start === undefined) return 0n
-      // The note of a stopped run directly follows its end. It takes back only the ends before that one.
+      // A stopped run with undos left has a marker of the type `Retried` directly after its end. That is no retry, so
+      // it takes back only the ends before that one.
       return isNote(entryOf(start)) ? start.id - 2n : start.id
     }
     final = final.filter((end) => lastStartOf(end) < BigInt(end.position))

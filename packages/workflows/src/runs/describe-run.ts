@@ -1,3 +1,4 @@
+/** Implements `describe`. For a failed run, it also lists what the run and its children have done after the failure. */
 import { childrenOfFailure, pendingCleanUp, possibleCleanUp } from '../journal/after-failure.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'

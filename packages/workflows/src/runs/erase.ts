@@ -1,4 +1,8 @@
-/** A redaction alone would miss the result of a step that is still running. So an erasure ends its runs first. */
+/**
+ * Implements `erase`: it redacts the runs that are about a tag. A redaction alone would miss the result of a step that
+ * is still running, so an erasure ends its runs first. An id can serve several runs, one after another, and their tag
+ * `use:` tells them apart.
+ */
 import { GoetheError } from '@goethe/core'
 import { checkLabel } from '@goethe/core/internal'
 import { UnknownRunError, erasure } from '../errors.js'
@@ -58,9 +62,9 @@ export async function erase(journal: Journal, tag: string): Promise<number> {
 /** Children go too, because their inputs come from the parent. A run loses its events only after its children have. */
 async function eraseRuns(job: Job, found: readonly Target[]): Promise<void> {
   const { journal, tag, erased } = job
-  const known = erased.size
+  const countBefore = erased.size
   for (const target of found) erased.set(nameOf(target), target)
-  const targets = [...erased.values()].slice(known)
+  const targets = [...erased.values()].slice(countBefore)
   if (targets.length === 0) return
   await inParallel(
     targets.filter(({ use }) => use === undefined),
@@ -103,7 +107,10 @@ async function refuseReusedId({ journal, tag }: Job, id: string): Promise<void> 
   )
 }
 
-/** If a run has the tag only from the outcome of a child, the children that it started before that know nothing of it. */
+/**
+ * The children that may have got data about the tag. If a run has the tag only from the outcome of a child, the
+ * children that it started before that know nothing of it.
+ */
 async function informedChildren(journal: Journal, target: Target, tag: string): Promise<string[]> {
   const tags = new Set([...aboutTags([tag]), waitTag(tag)])
   // The earlier generations of the run have had children too.
@@ -125,9 +132,9 @@ async function informedChildren(journal: Journal, target: Target, tag: string): 
  */
 async function redactRuns({ log, topic }: Journal, targets: readonly Target[]): Promise<void> {
   for (let at = 0; at < targets.length; at += runsPerRedaction) {
-    const part = targets.slice(at, at + runsPerRedaction)
-    const match = part.map((target) => ({ tags: tagsOf(target) }))
-    const wakeUps = part.map(({ id }) => draft(id, 'Woken', { name: '' }))
+    const batch = targets.slice(at, at + runsPerRedaction)
+    const match = batch.map((target) => ({ tags: tagsOf(target) }))
+    const wakeUps = batch.map(({ id }) => draft(id, 'Woken', { name: '' }))
     await log.redact(topic, { match, reason, keepTags: ['run', 'use', 'about', 'wait'] })
     await log.append(topic, wakeUps)
     await log.redact(topic, { match, reason, keepTags: ['run', 'use'] })

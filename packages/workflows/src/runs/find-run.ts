@@ -1,3 +1,4 @@
+/** Finds a run by its id, also while its start is only a scheduled event. */
 import type { WaitingEvent } from '@goethe/core'
 import { nanoseconds } from '@goethe/core/internal'
 import { checkId } from '../checks.js'

@@ -1,3 +1,4 @@
+/** Implements `follow`: it loads a run, and then applies its new events as they arrive. */
 import { checkOptions } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'
@@ -19,6 +20,7 @@ export async function* followRun(
   const [match, from] = [{ tags: [runTag(id)] }, { after: run.lastPosition }]
   for await (const event of journal.read({ match, from, follow: true, signal: options.signal })) {
     const entry = entryOf(event)
+    // A sweep copies a run's events to the journal's end. A copy keeps the `id` of its original.
     const isKnownCopy = entry.id !== entry.position && entry.id <= run.entries.at(-1)!.id
     if (isKnownCopy) continue
     const before = stateOf(run)

@@ -1,6 +1,7 @@
 /**
- * Finds the runs with `isOwing` without a look at any run's end. Such a run has a note of the type `Retried`, and every
- * way out of that state appends a real `Retried`. The search has no bound, because many later retries must not hide a debt.
+ * Finds the stopped runs that have undos left (`isOwing`), without a look at any run's end. Such a run has a "note": an
+ * event of the type `Retried` that is only a marker. Every way out of that state appends a real `Retried`. The search
+ * has no bound, because many later retries must not hide such a run.
  */
 import type { BasicLogApi } from '@goethe/core'
 import type { Journal } from '../journal/journal.js'

@@ -1,4 +1,7 @@
-/** A run that a worker has just taken has no record yet. Only the executor's consumer can tell it from a queued one. */
+/**
+ * Finds out which runs are queued. A run that a worker has just taken has stored nothing yet. So only the description
+ * of the workers' consumer, the executor, can tell it from a queued one.
+ */
 import type { ConsumerDescription } from '@goethe/core'
 import { type Journal, executorName, ifAllowed } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
@@ -6,7 +9,7 @@ import { describedEventsMax } from '../tuning.js'
 
 /** What the workers of a journal were doing at one moment. */
 export class Queue {
-  readonly #work: ConsumerDescription | undefined
+  readonly #executor: ConsumerDescription | undefined
 
   /** It asks the log only if one of the runs may be queued. Load the runs first. */
   static async of(journal: Journal, runs: readonly RunState[]): Promise<Queue> {
@@ -14,8 +17,8 @@ export class Queue {
     return new Queue(mustAsk ? await ifAllowed(describeExecutor(journal)) : undefined)
   }
 
-  constructor(work?: ConsumerDescription) {
-    this.#work = work
+  constructor(executor?: ConsumerDescription) {
+    this.#executor = executor
   }
 
   /** True if no worker has begun the run. It is false if the caller may not see the consumer. */
@@ -23,8 +26,8 @@ export class Queue {
     if (!mayBeQueued(run)) return false
     const { id, position, sequence } = run.started!
     if (run.delay !== undefined || position === 0n) return true
-    if (this.#work === undefined || isHandled(this.#work, sequence)) return false
-    const { running, delayed } = this.#work
+    if (this.#executor === undefined || isHandled(this.#executor, sequence)) return false
+    const { running, delayed } = this.#executor
     const begun = [...running, ...delayed.filter(({ attempts }) => attempts > 0)]
     const isCut = Math.max(running.length, delayed.length) === describedEventsMax
     return !isCut && !begun.some((wakeUp) => wakeUp.id === position || wakeUp.id === id)
@@ -32,7 +35,7 @@ export class Queue {
 
   /** When a worker has taken the start of the run, if it still handles that. */
   takenAt({ started }: RunState): Date | undefined {
-    return this.#work?.running.find(({ id }) => id === started?.position)?.startedAt
+    return this.#executor?.running.find(({ id }) => id === started?.position)?.startedAt
   }
 }
 

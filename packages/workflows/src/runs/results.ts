@@ -112,7 +112,7 @@ export class Results {
 
 /** One call of `result`. */
 class Caller {
-  /** An end up to this id is over: the run was retried or started anew since. */
+  /** An end up to this id is outdated: the run was retried or started anew since. */
   knownUpTo = 0n
   #heard: End | undefined
   #failure: { readonly error: unknown } | undefined

@@ -1,3 +1,4 @@
+/** Describes the undos of a run for `describe` and `check`. A run's `debts` are the undos that it has stored. */
 import { childrenOf, namesInDebt, needsUndo, undoNameOf } from '../journal/debts.js'
 import type { RunState, Undoing } from '../journal/run-state.js'
 import type { RunUndo, UndoCause } from './runs-api.js'

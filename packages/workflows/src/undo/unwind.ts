@@ -1,6 +1,7 @@
 /**
- * Takes the place of the replay once the function's end is stored. It uses only the journal, so no release can change
- * what a run owes. The run first waits for its children, and then runs its undos as children, one at a time.
+ * Runs the undos of a run, once the end of its function is stored. It uses only the journal, and no replay, so no
+ * release can change what a run must undo. The run first waits for its children, and then runs its undos as children,
+ * one at a time. A child or an undo is "settled" once the run has stored how it has really ended.
  */
 import {
   type StoredError,
@@ -29,6 +30,7 @@ import { draft, plainFormat } from '../journal/stored-form.js'
 import type { UndoInput } from '../run-api.js'
 import { type EndedChild, endedChild } from './ended-child.js'
 
+/** The run's next write, or 'waiting' if a child must end first. */
 type Move = Change | 'waiting'
 
 /** Returns the run's next write. The end of a child wakes a run that is 'waiting', and a 'finished' one can end. */

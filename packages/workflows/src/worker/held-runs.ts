@@ -1,4 +1,8 @@
-/** A worker executes nothing of a run that its code does not fit. In a rolling update or a rollback, another worker has the right code. */
+/**
+ * Holds a run that this worker cannot execute: it stores the reason in a "verdict" event, and postpones the run's
+ * wake-up. In a rolling update or a rollback, another worker has the right code. There are three reasons: the code does
+ * not fit the run's past (`Misfit`), the worker lacks the workflow or its version, or a retention blocks the run.
+ */
 import { clockOf } from '@goethe/core/internal'
 import { stoppage } from '../errors.js'
 import type { Blocked } from '../execution/execution.js'

@@ -1,4 +1,7 @@
-/** The states of the long runs that a worker has executed lately, so that their next wake-up reads only what is new. */
+/**
+ * A cache of the states of the long runs that a worker has executed lately, so that their next wake-up reads only what
+ * is new. A cached state is used only if the log's history shows no restore and no removal since.
+ */
 import { type HistoryResult, systemClock } from '@goethe/core'
 import type { Journal } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'

@@ -26,10 +26,10 @@ type OpenWaits = Map<string, Map<string, OpenWait>>
 export async function routerOf(journal: Journal, topic: string, firstId: bigint): Promise<Member> {
   const { log } = journal
   const name = `${journal.topic}-router`
-  const own = await journal.cursorOf(topic, name)
-  const from = { after: own?.id ?? firstId }
+  const cursor = await journal.cursorOf(topic, name)
+  const from = { after: cursor?.id ?? firstId }
   // The consumer leaves this hold without bounds as it is. If another worker has got further meanwhile, some events are routed twice.
-  if (!own?.hold) await log.cursor(literally(topic), name, { hold: true }).seek(from)
+  if (!cursor?.hold) await log.cursor(literally(topic), name, { hold: true }).seek(from)
   const router = new Router(journal)
   return {
     consumer: log.consumer(literally(topic), name, {

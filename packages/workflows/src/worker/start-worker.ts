@@ -1,4 +1,7 @@
-/** Puts a worker together: one consumer executes runs, one for each watched topic routes, and one for each of `on` starts. */
+/**
+ * Puts a worker together from consumers. One executes runs. One for each watched topic wakes the runs that wait for its
+ * events (the router). One for each topic of `on` starts runs.
+ */
 import { ArgumentError, type EventHandler } from '@goethe/core'
 import {
   anyMatch,

@@ -1,4 +1,8 @@
-/** A path does not show a `catch`. But if nothing else goes wrong, an error that has none ends the function or its branch. */
+/**
+ * Finds out whether a workflow's function has caught the error of an operation. A replay cannot observe a `catch`. So
+ * this calls the function again in a dry run, which executes nothing, and lets the other operations succeed. An error
+ * without a `catch` then ends the function or its branch. A turn is what the function does after one outcome.
+ */
 import { inventedResultsMax } from '../../tuning.js'
 import { placeholder } from '../../values/placeholder.js'
 import type { Turn } from './path.js'
@@ -18,9 +22,9 @@ export async function isCaught(replay: Replay, failure: Turn): Promise<boolean> 
 async function escapingErrors(replay: Replay, turns: readonly Turn[]): Promise<string[]> {
   const dryRun = await replay.retrace([])
   for (let left = replay.path.turns.length + inventedResultsMax; left > 0; left--) {
-    const known = turns.find(({ outcome }) => dryRun.open.has(outcome!.name))
+    const storedTurn = turns.find(({ outcome }) => dryRun.open.has(outcome!.name))
     const [other] = dryRun.open.values()
-    if (known !== undefined) await dryRun.deliver(known.outcome!)
+    if (storedTurn !== undefined) await dryRun.deliver(storedTurn.outcome!)
     else if (other === undefined || dryRun.ending !== undefined) break
     else await dryRun.pass(other, placeholder())
   }

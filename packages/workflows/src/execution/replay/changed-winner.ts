@@ -1,6 +1,10 @@
 /**
- * An error can win a race, and a retry takes that winner away. If the run had acted on it, no loser may win instead.
- * A path shows neither `Promise.race` nor `Promise.all`, so dry runs with the stored outcomes tell the two apart.
+ * Keeps a retry from changing the winner of a race. An error can win a race, and a retry takes that winner away. If the
+ * run had acted on it, no loser may be "promoted" to win instead.
+ *
+ * A replay cannot observe `Promise.race` or `Promise.all`. So dry runs, which call the function with chosen outcomes
+ * and execute nothing, tell the two apart. A turn is what the function does after one outcome, and a rewind describes
+ * the outcomes that one retry has taken back.
  */
 import type { Rewind } from '../../journal/rewind.js'
 import type { RunState } from '../../journal/run-state.js'
@@ -25,19 +29,19 @@ async function isPromoted(replay: Replay, rewind: Rewind, turn: Turn): Promise<b
   const added = turn.began.flatMap(({ name }) => (later.includes(name) ? [] : name))
   const returns = turn.isLast && !replay.hasThrown
   if (turn.recorded !== undefined || !turn.cause || (added.length === 0 && !returns)) return false
-  const own = new Map<string, Turn>()
-  for (let link = turn; link.cause; link = link.cause.turn) own.set(link.cause.name, link)
-  const isOtherRetry = (name: string): boolean => undone.has(name) && !own.has(name)
+  const branch = new Map<string, Turn>()
+  for (let link = turn; link.cause; link = link.cause.turn) branch.set(link.cause.name, link)
+  const isOtherRetry = (name: string): boolean => undone.has(name) && !branch.has(name)
   if (![...undone].some((name) => isOtherRetry(name) && replay.hasReached(name))) return false
   const others = replay.path.turns
     .slice(1, turn.index + 1)
     .filter(({ cause }) => !isOtherRetry(cause!.name))
-  const does = (dryRun: Replay): string[] => [
+  const effectsOf = (dryRun: Replay): string[] => [
     ...added.filter((name) => dryRun.hasReached(name)),
     ...(returns && dryRun.ending && !dryRun.hasThrown ? [''] : []),
   ]
-  const former = rewind.outcomes.map((outcome) => own.get(outcome.name) ?? { outcome })
-  const withErrors = does(await replay.retrace([...former, ...others], { goesPastEnd: true }))
+  const former = rewind.outcomes.map((outcome) => branch.get(outcome.name) ?? { outcome })
+  const withErrors = effectsOf(await replay.retrace([...former, ...others], { goesPastEnd: true }))
   if (withErrors.length === added.length + Number(returns)) return false
-  return does(await replay.retrace(others)).some((name) => !withErrors.includes(name))
+  return effectsOf(await replay.retrace(others)).some((name) => !withErrors.includes(name))
 }

@@ -1,4 +1,8 @@
-/** A path shows neither `Promise.race` nor `Promise.all`. Dry runs with other outcomes tell the two apart. */
+/**
+ * Finds out whether a workflow's function needs the outcome of an operation, or has only raced it against another. A
+ * replay cannot observe `Promise.race` or `Promise.all`. So dry runs, which call the function with chosen outcomes and
+ * execute nothing, tell the two apart. A turn is what the function does after one outcome.
+ */
 import { type Begun, type Turn, leadsOn } from './path.js'
 import type { Replay } from './replay.js'
 
@@ -14,17 +18,23 @@ export async function haveLostRace(
 
 /** True if the function had gone on from an operation that began with this one, and began nothing after this one. */
 function wasOvertaken({ turn, ended }: Begun): boolean {
-  const hasWon = (rival: Begun): boolean =>
-    rival.ended !== undefined && rival.ended.index < ended!.index && rival.ended.began.length > 0
+  const hasWon = (sibling: Begun): boolean =>
+    sibling.ended !== undefined &&
+    sibling.ended.index < ended!.index &&
+    sibling.ended.began.length > 0
   return ended!.began.length === 0 && turn.began.some(hasWon)
 }
 
+/** True if the function would have begun something, or ended, had this outcome come first. */
 async function couldHaveWon(replay: Replay, { turn, ended }: Begun): Promise<boolean> {
   const dryRun = await replay.retrace([...replay.path.turns.slice(0, turn.index + 1), ended!])
   return leadsOn(dryRun.path.turn)
 }
 
-/** The function may still await the loser of a race, for example after a reminder. */
+/**
+ * True if the function does what it did in the turn `by`, even if these operations never finish. A lost race does not
+ * prove that, because the function may still await the loser, for example after a reminder.
+ */
 export async function goesOnWithout(
   replay: Replay,
   waits: readonly Begun[],

@@ -1,4 +1,8 @@
-/** A retry drops the reactions that followed its errors. A dry run with those errors shows which patches the run had passed. */
+/**
+ * Decides what `run.patched` answers after a retry. The journal stores each answer with the operations that followed an
+ * outcome, and a retry drops that for everything after the errors that it takes back. So a dry run, which executes
+ * nothing, gets those errors again, and shows which patches the run had already passed with the old code.
+ */
 import type { RunState } from '../../journal/run-state.js'
 import { isWorkKind } from '../../journal/stored-form.js'
 import { type Call, type PatchRule, Replay } from './replay.js'
