@@ -13,8 +13,8 @@ type RetryOptions = Pick<
 >
 
 /**
- * The failed attempts of a run. After a failure, the same events are applied one by one, so that
- * those before a faulty one count, and the error can name it.
+ * Counts the failed attempts of one call of `run` or `catchUp`. After a failure, the same events are applied one by
+ * one, so that those before a faulty one count, and the error can name it.
  */
 export class Attempts {
   readonly #options: RetryOptions

@@ -44,8 +44,8 @@ export class Backlog {
       skipTrimmed: true,
     })
     for await (const events of reader.batches()) {
-      const own = events.filter((event) => !isCopyWithin(selector, event))
-      if (own.length > 0) yield own
+      const originals = events.filter((event) => !isCopyWithin(selector, event))
+      if (originals.length > 0) yield originals
     }
   }
 }

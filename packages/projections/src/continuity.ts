@@ -1,4 +1,8 @@
-/** Checks that the log continues where a read model ends, so that the position passes no event unseen. */
+/**
+ * Checks that the log continues where a read model ends, so that the projection skips no event without notice. Two
+ * things can break that. The log may have been restored or replaced, so that it has another history than the applied
+ * events. Or a trim, retention or a deletion may have left a gap before the next event.
+ */
 import { GoetheError, type LogEvent } from '@goethe/core'
 import type { LogHistory } from './log-history.js'
 import type { CheckedProjection } from './projection-options.js'
@@ -16,7 +20,7 @@ interface ContinuityContext extends Pick<
   storedProgress(): Promise<Progress | undefined>
 }
 
-/** Events that went before the projection applied them. */
+/** Events that were removed before the projection applied them. */
 interface Gap {
   readonly topic: string
   /** False if the projection may have needed none of them. */
@@ -73,7 +77,10 @@ export class Continuity {
     )
   }
 
-  /** The point to store with a batch. Rejects if its events do not continue the history of the read model. */
+  /**
+   * Returns the point in the log's history to store with a batch. Rejects if its events do not continue the history of
+   * the read model.
+   */
   async pointOf(events: readonly LogEvent[], progress: Progress): Promise<string> {
     const { history, name } = this.#context
     const event = events.at(-1)!
@@ -84,13 +91,16 @@ export class Continuity {
     // A log gives a point for any id, and another copy may have taken its address since the read.
     if (!(await history.hasHad(event))) throw replacedError(name, event)
     // A repaired log and an intact copy have the same last event.
-    const standIn = events.find(({ redacted }) => redacted?.lost === true)
-    if (standIn !== undefined && (await history.hasOriginalOf(standIn)))
-      throw replacedError(name, standIn)
+    const placeholder = events.find(({ redacted }) => redacted?.lost === true)
+    if (placeholder !== undefined && (await history.hasOriginalOf(placeholder)))
+      throw replacedError(name, placeholder)
     return point
   }
 
-  /** Call this between reading events and applying them, and without events at the end of a read. */
+  /**
+   * Rejects if events between the position and these ones were removed. Call this between reading events and applying
+   * them, and without events at the end of a read.
+   */
   async check(progress: Progress, events: readonly LogEvent[]): Promise<void> {
     const { name, storedProgress } = this.#context
     const next = events.filter(({ id }) => id > progress.lastId)
@@ -123,8 +133,12 @@ export class Continuity {
       if (topic !== undefined) return { topic, isCertain: true }
     }
     // For a whole topic, sequences prove it without a request.
-    const isCounted = isOfOneTopic && match === undefined && last !== undefined && next.length > 0
-    if (isCounted && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at))
+    const canCompareSequences =
+      isOfOneTopic && match === undefined && last !== undefined && next.length > 0
+    if (
+      canCompareSequences &&
+      next.every(({ sequence }, at) => sequence === last.sequence + 1 + at)
+    )
       return undefined
     const sinceId = beganWhole === true && lastId > 0n ? lastId : BigInt(since ?? 0)
     // Without a query, a hold lets no event go that is not applied, so a trim means that somebody has released it.
@@ -136,8 +150,8 @@ export class Continuity {
     if (skipTrimmed) return undefined
     if (trimmed !== undefined) return { topic: trimmed, isCertain: match === undefined }
     if (isOfOneTopic && status === 'deleted') return { topic: last!.topic, isCertain: false }
-    if (isCounted) return { topic: last.topic, isCertain: true }
-    // Only now: a deletion begins as a trim, and ends with the record that tells of it.
+    if (canCompareSequences) return { topic: last.topic, isCertain: true }
+    // Deletions are checked last, because a deletion begins as a trim, and ends with the record that tells of it.
     const beganId = BigInt(since ?? 0)
     const deleted = await history.deletedAfter(lastId > beganId ? lastId : beganId)
     return deleted === undefined ? undefined : { topic: deleted, isCertain: false }

@@ -1,6 +1,6 @@
 import { GoetheError } from '@goethe/core'
 
-/** A store throws this if a step has ended its transaction. Later statements then took effect alone. */
+/** A store throws this if the program's code has ended the transaction. Later statements then took effect alone. */
 export class EndedTransaction extends Error {}
 
 export function brokenError(name: string): GoetheError {

@@ -4,12 +4,12 @@ import { isErased } from '@goethe/core/internal'
 import type { CheckedProjection, RedactedEvent } from './projection-options.js'
 import type { ProjectionChange } from './projection-store.js'
 
-/** The steps that apply events, in their order. */
+/** The calls that apply these events, in their order. Adjacent events for the same function share a call. */
 export function stepsFor<Transaction>(
   events: readonly LogEvent[],
   { apply, applyRedacted, onError }: CheckedProjection<Transaction>,
 ): ProjectionChange<Transaction>['steps'] {
-  const runs: { isRedacted: boolean; events: LogEvent[] }[] = []
+  const groups: { isRedacted: boolean; events: LogEvent[] }[] = []
   for (const event of events) {
     const { redacted } = event
     if (redacted?.lost === true && applyRedacted === undefined) {
@@ -18,15 +18,15 @@ export function stepsFor<Transaction>(
     }
     if (applyRedacted === undefined && isErased(event)) continue
     const isRedacted = redacted !== undefined && applyRedacted !== undefined
-    const run = runs.at(-1)
-    if (run?.isRedacted === isRedacted) run.events.push(event)
-    else runs.push({ isRedacted, events: [event] })
+    const group = groups.at(-1)
+    if (group?.isRedacted === isRedacted) group.events.push(event)
+    else groups.push({ isRedacted, events: [event] })
   }
-  return runs.map(
-    (run) => (transaction) =>
-      run.isRedacted
-        ? applyRedacted!(run.events as RedactedEvent[], transaction)
-        : apply(run.events, transaction),
+  return groups.map(
+    (group) => (transaction) =>
+      group.isRedacted
+        ? applyRedacted!(group.events as RedactedEvent[], transaction)
+        : apply(group.events, transaction),
   )
 }
 

@@ -1,10 +1,12 @@
 /**
- * The option `hold`. A projection has its position in another database, so a holding cursor follows that position. The
+ * Keeps trims and retention away from the events that a projection has not applied (the option `hold`).
+ *
+ * A projection has its position in another database, so a holding cursor in the log follows that position. The
  * cursor moves only after a transaction, and so a crash leaves it holding too much instead of too little.
  *
  * Without the option, the hold is bounded. A projection that may only read must still work, so a failure of that hold is
- * no error. It excuses no trim either, because events can go in spite of it. A list of topics that is too long for a
- * cursor gets no such hold.
+ * no error. Nor does that hold prove a trim harmless, because events can go in spite of it. A list of topics that is
+ * too long for a cursor gets no such hold.
  */
 import { type AbortSignalLike, type BasicLogApi, isGoetheError } from '@goethe/core'
 import { Serial, excuseHold, holdOfProjection, onAbort, warn } from '@goethe/core/internal'
@@ -34,8 +36,8 @@ export class ProjectionHold {
   readonly #others: OtherHolds
   /** The move that has not begun yet. It serves all who ask for one meanwhile. */
   #nextMove: Promise<void> | undefined
-  /** Where this instance has put the cursor. `isOwn` is false if another version has needed events too. */
-  #place: { readonly id: bigint; readonly isOwn: boolean } | undefined
+  /** Where this instance has put the cursor. `isOnlyVersion` is false if another version has needed events too. */
+  #position: { readonly id: bigint; readonly isOnlyVersion: boolean } | undefined
   /** The name of the topics of the version that this one replaces, if they differ. They have their own cursor. */
   #earlierTopics: string | undefined
   #hasCheckedEarlier = false
@@ -61,24 +63,24 @@ export class ProjectionHold {
     if (options.hold) log.cursor(source.topics, this.#name, { hold: true })
   }
 
-  get #follows(): boolean {
+  get #movesCursor(): boolean {
     return this.#options.hold !== false && !this.#isForbidden && this.#topics !== undefined
   }
 
   /** Retention does not take the hold for a forgotten one until the returned function is called. */
   excuse(): (() => void) | undefined {
-    if (!this.#follows) return undefined
+    if (!this.#movesCursor) return undefined
     return excuseHold(this.#log, this.#topics!, this.#name)
   }
 
   /** Call this before a read of the events after this id. Rejects if the log cannot do what the option says. */
   async beforeRead(lastId: bigint): Promise<void> {
     const { hold } = this.#options
-    if (hold && this.#place === undefined) {
+    if (hold && this.#position === undefined) {
       const position = await this.#log.cursor(this.#source.topics, this.#name).position()
       this.#excusesTrims = this.#wasHeld && position !== undefined && position.id <= lastId
     }
-    if (this.#follows && lastId < (this.#place?.id ?? Infinity)) await this.#moveInTurn()
+    if (this.#movesCursor && lastId < (this.#position?.id ?? Infinity)) await this.#queueMove()
     if (hold !== false || this.#isReleased) return
     if (this.#topics !== undefined) await this.#log.cursor(this.#source.topics, this.#name).delete()
     await this.#releaseEarlier()
@@ -92,19 +94,20 @@ export class ProjectionHold {
 
   /** The projection has looked for trims since `beforeRead`. */
   checked(): void {
-    this.#excusesTrims = this.#options.hold === true && this.#place !== undefined
+    this.#excusesTrims = this.#options.hold === true && this.#position !== undefined
   }
 
   /** The read model has the events up to this id. */
   applied(lastId: bigint): void {
-    const isBehind = this.#follows && !(this.#place?.isOwn && this.#place.id === lastId)
+    const isBehind =
+      this.#movesCursor && !(this.#position?.isOnlyVersion && this.#position.id === lastId)
     const leavesHold = this.#topics === undefined && this.#earlierTopics !== undefined
-    if (isBehind || leavesHold || this.#others.mayExist) this.#plan()
+    if (isBehind || leavesHold || this.#others.mayExist) this.#scheduleMove()
   }
 
   /** Releases the events up to this id now, also if another call or instance has applied them. */
   async caughtUp(lastId: bigint, signal: AbortSignalLike): Promise<void> {
-    if (this.#follows && lastId > (this.#place?.id ?? lastId)) this.#plan()
+    if (this.#movesCursor && lastId > (this.#position?.id ?? lastId)) this.#scheduleMove()
     await this.flushUntil(signal)
   }
 
@@ -117,7 +120,10 @@ export class ProjectionHold {
     })
   }
 
-  /** Call this before a transaction on that state, which may drop a release that has a hold. */
+  /**
+   * Remembers the cursors of releases of the application that read other topics. Call this before a transaction on that
+   * state, which may drop such a release from it.
+   */
   noteReleases(stored: Progress): void {
     this.#others.note(stored)
   }
@@ -132,7 +138,7 @@ export class ProjectionHold {
     const { version, store } = this.#options
     const topic = holdTopicsOf(stored.source)
     if (topic === undefined || topic === this.#topics || version !== stored.version) return
-    // A warning must not stop the projection, which may lack the right to list cursors.
+    // A warning must not stop the projection, which may lack the permission to list cursors.
     const cursors = await this.#log.cursors({ topic }).catch(() => [])
     if (!cursors.some((one) => one.hold && one.topic === topic && one.consumer === this.#name))
       return
@@ -149,7 +155,7 @@ export class ProjectionHold {
 
   /** Another version moves the cursor from now on. */
   replaced(): void {
-    this.#place = undefined
+    this.#position = undefined
   }
 
   /** Makes a due move now. It never rejects, because a cursor that stays behind loses nothing. */
@@ -158,11 +164,11 @@ export class ProjectionHold {
     this.#cancelTimer()
     this.#cancelTimer = undefined
     try {
-      await this.#moveInTurn()
+      await this.#queueMove()
       this.#failures = 0
     } catch (error) {
       if (isGoetheError(error, 'GOETHE_CLOSED')) return
-      this.#plan()
+      this.#scheduleMove()
       if (++this.#failures <= quietFailuresMax) return
       const message =
         `Projection '${this.#options.store.name}' cannot move its hold, so the log keeps the events that it has ` +
@@ -176,7 +182,7 @@ export class ProjectionHold {
     return this.flush()
   }
 
-  #plan(): void {
+  #scheduleMove(): void {
     if (this.#isClosed) return
     this.#cancelTimer ??= this.#options.clock.setTimer(
       () => void this.flush(),
@@ -185,7 +191,7 @@ export class ProjectionHold {
     )
   }
 
-  async #moveInTurn(): Promise<void> {
+  async #queueMove(): Promise<void> {
     try {
       await (this.#nextMove ??= this.#moves.run(() => {
         this.#nextMove = undefined
@@ -198,25 +204,28 @@ export class ProjectionHold {
     }
   }
 
-  /** Versions with the same topics share the cursor. While a new one is built, the slower one counts, and neither query does. */
+  /**
+   * Moves the cursor to the stored position. Versions with the same topics share the cursor. While a new one is built,
+   * the cursor follows the slower one, and has no query.
+   */
   async #move(): Promise<void> {
     const versions = decodeVersions(await this.#options.store.readState())
     if (activeProgress(versions, this.#options.version) === undefined) return
     const { current, next = current } = versions!
     const id = next.lastId < current.lastId ? next.lastId : current.lastId
-    const isOwn = next === current
-    if (this.#follows) {
+    const isOnlyVersion = next === current
+    if (this.#movesCursor) {
       const { topics, match } = this.#source
       const cursor = this.#log.cursor(topics, this.#name, {
         hold: this.#options.hold ?? 'bounded',
-        match: isOwn ? match : undefined,
+        match: isOnlyVersion ? match : undefined,
       })
       await cursor.seek({ after: id })
-      if (isOwn) await this.#releaseEarlier()
+      if (isOnlyVersion) await this.#releaseEarlier()
       else this.succeeds(current)
-      this.#place = { id, isOwn }
-    } else if (isOwn && this.#topics === undefined) await this.#releaseEarlier()
-    if (isOwn) await this.#others.follow(current)
+      this.#position = { id, isOnlyVersion }
+    } else if (isOnlyVersion && this.#topics === undefined) await this.#releaseEarlier()
+    if (isOnlyVersion) await this.#others.follow(current)
   }
 
   /** Nothing moves the cursor of a replaced version, so it would hold all new events of its topics. */
@@ -225,7 +234,7 @@ export class ProjectionHold {
     try {
       await this.#log.cursor(this.#earlierTopics, this.#name).delete()
     } catch (error) {
-      // The program may have lost its right on a topic that it no longer reads.
+      // The program may have lost its permission for a topic that it no longer reads.
       if (!isGoetheError(error, 'GOETHE_FORBIDDEN')) throw error
     }
     this.#earlierTopics = undefined

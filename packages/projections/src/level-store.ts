@@ -9,7 +9,7 @@ import type {
 import { LevelTransaction } from './level-transaction.js'
 import { openSublevel } from './open-sublevel.js'
 import type { ProjectionChange, ProjectionStore } from './projection-store.js'
-import { takingTurns } from './taking-turns.js'
+import { withDatabaseLock } from './database-lock.js'
 import { decodeVersions } from './versions.js'
 
 /** The key of the projection's state. Keys of entries begin with the number of their version. */
@@ -75,7 +75,7 @@ export class LevelStore implements ProjectionStore<LevelTransaction> {
   update(
     plan: (state: string | undefined) => ProjectionChange<LevelTransaction> | undefined,
   ): Promise<void> {
-    return takingTurns(this.#level.db, this.#level.prefix, async () => {
+    return withDatabaseLock(this.#level.db, this.#level.prefix, async () => {
       const state = await this.readState()
       if (!this.#hasCleared) await this.#clearFormer(state)
       this.#hasCleared = true

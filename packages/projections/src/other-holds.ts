@@ -1,7 +1,10 @@
 /**
- * Each set of topics has its own cursor, so a release with other topics leaves a bounded hold behind when it stops. That
- * hold would keep applied events beyond their retention. So it follows the stored position of its release, and goes when
- * the state drops that release. A hold without bounds stays, because somebody has asked for it.
+ * Moves and removes the holding cursors that other releases of the application have left for this projection.
+ *
+ * Each set of topics has its own cursor, so a release with other topics leaves a bounded hold behind when it stops.
+ * That hold would keep applied events beyond their retention. So it follows the position that the projection's state
+ * stores for its release, and is deleted when the state drops that release. A hold without bounds stays, because
+ * somebody has asked for it.
  */
 import { type BasicLogApi, isGoetheError } from '@goethe/core'
 import { holdTopicsOf } from './hold-topics.js'
@@ -12,7 +15,7 @@ export class OtherHolds {
   readonly #ownTopics: string | undefined
   readonly #name: string
   /** The names of the topics whose cursors may exist. */
-  readonly #known = new Set<string>()
+  readonly #otherTopics = new Set<string>()
 
   constructor(log: BasicLogApi, source: Source, name: string) {
     this.#log = log
@@ -21,33 +24,33 @@ export class OtherHolds {
   }
 
   get mayExist(): boolean {
-    return this.#known.size > 0
+    return this.#otherTopics.size > 0
   }
 
   /** Call this before a transaction that may drop a release. */
   note({ releases }: Progress): void {
     for (const { source } of releases?.all ?? []) {
       const name = holdTopicsOf(source)
-      if (name !== undefined && name !== this.#ownTopics) this.#known.add(name)
+      if (name !== undefined && name !== this.#ownTopics) this.#otherTopics.add(name)
     }
   }
 
   /** Call this only while no other version is built, because that one may share a cursor. */
   async follow({ releases, source, lastId }: Progress): Promise<void> {
     const all = releases?.all ?? (source === undefined ? [] : [{ source, lastId }])
-    for (const topic of this.#known) {
+    for (const topic of this.#otherTopics) {
       const users = all.filter((one) => holdTopicsOf(one.source) === topic)
       try {
-        await this.#settle(topic, users)
+        await this.#moveOrDelete(topic, users)
       } catch (error) {
         // The program may have lost its permission for a topic that it does not read.
         if (!isGoetheError(error, 'GOETHE_FORBIDDEN')) throw error
       }
-      if (users.length === 0) this.#known.delete(topic)
+      if (users.length === 0) this.#otherTopics.delete(topic)
     }
   }
 
-  async #settle(topic: string, users: readonly Release[]): Promise<void> {
+  async #moveOrDelete(topic: string, users: readonly Release[]): Promise<void> {
     const cursors = await this.#log.cursors({ topic })
     const found = cursors.find((one) => one.topic === topic && one.consumer === this.#name)
     if (found?.boundedHold !== true) return

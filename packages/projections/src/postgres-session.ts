@@ -1,6 +1,7 @@
 /**
- * One use of a client from a pool of `pg`. The watch for silent connections is that of the log in PostgreSQL. It closes
- * such a connection, and ends its transaction, which would keep the projection's row locked.
+ * One use of a client from a pool of `pg`, with timeouts for a connection that has stopped responding. It shares the
+ * watchdog of the log in PostgreSQL, which probes whether a slow statement is still running. Such a connection is
+ * closed, and its transaction is ended, because it would keep the projection's row locked.
  */
 import { GoetheError, systemClock } from '@goethe/core'
 import { Borrowed, activityOf, quietMs, within } from '@goethe/postgres/connections'
@@ -23,9 +24,9 @@ export interface PostgresClient {
   off(event: 'error', listener: (error: Error) => void): unknown
 }
 
-/** A statement may take this long unless a probe sees it running. A patient one may wait for `apply`. */
-const doubtMs = 30_000
-const patientDoubtMs = 30 * 60_000
+/** A statement may take this long unless a probe sees it running. One of `queryPatiently` may wait for `apply`. */
+const statementTimeoutMs = 30_000
+const patientTimeoutMs = 30 * 60_000
 
 /** The error code of `idle_in_transaction_session_timeout`. */
 const idleTimeout = '25P03'
@@ -63,33 +64,33 @@ export class Session<Client extends PostgresClient> {
     this.#pool = pool
     this.client = client
     this.connection = new Borrowed(client)
-    client.on('error', this.#note)
+    client.on('error', this.#noteIdleTimeout)
   }
 
   /** The transaction of a connection that has broken may still have its locks. */
   async endAbandoned(): Promise<void> {
     const activity = activityOf(this.#pool)
-    if (activity.hasAbandoned) await this.#watch(activity.look(this.connection), doubtMs)
+    if (activity.hasAbandoned) await this.#watch(activity.look(this.connection), statementTimeoutMs)
   }
 
   query(text: string, values?: unknown[]): Promise<any[]> {
-    return this.#watch(this.connection.query(text, values), doubtMs)
+    return this.#watch(this.connection.query(text, values), statementTimeoutMs)
   }
 
   /** For a statement that may rightly wait long: for another instance, for a step, or for a standby. */
   queryPatiently(text: string, values?: unknown[]): Promise<any[]> {
-    return this.#watch(this.connection.query(text, values), patientDoubtMs)
+    return this.#watch(this.connection.query(text, values), patientTimeoutMs)
   }
 
   end(hasFailed: boolean): void {
     if (this.#hasEnded) return
     this.#hasEnded = true
-    this.client.off('error', this.#note)
+    this.client.off('error', this.#noteIdleTimeout)
     if (hasFailed) void activityOf(this.#pool).discard(this.connection)
     else this.connection.giveBack()
   }
 
-  #watch<Answer>(answer: Promise<Answer>, limitMs: number): Promise<Answer> {
+  #watch<Result>(response: Promise<Result>, limitMs: number): Promise<Result> {
     const { connection } = this
     return new Promise((resolve, reject) => {
       const giveUp = (): void => {
@@ -111,7 +112,7 @@ export class Session<Client extends PostgresClient> {
         cancelTimer()
         unwatch()
       }
-      answer.finally(stop).then(resolve, reject)
+      response.finally(stop).then(resolve, reject)
     })
   }
 
@@ -124,7 +125,7 @@ export class Session<Client extends PostgresClient> {
     ))
   }
 
-  readonly #note = (error: Error): void => {
+  readonly #noteIdleTimeout = (error: Error): void => {
     if (codeOf(error) === idleTimeout) this.loss = error
   }
 }

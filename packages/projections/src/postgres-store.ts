@@ -109,7 +109,7 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
       )
       const change = plan(await this.#lockState(session))
       for (const step of change?.steps ?? []) {
-        // The signs also show whether the connection is silent, so they go on without a timeout too.
+        // The heartbeats also show whether the connection is silent, so they go on without a timeout too.
         await keepAlive(
           this.#idleTimeoutMs || idleTimeoutMsDefault,
           () => session.queryPatiently('SELECT 1'),
@@ -147,7 +147,7 @@ function stateOf([row]: { state: string | null }[]): string | undefined {
   return row?.state ?? undefined
 }
 
-/** Creates the table, unless it exists: then the program may have no right to create tables. */
+/** Creates the table, unless it exists: then the program may have no permission to create tables. */
 async function createTable(session: Session<PostgresClient>): Promise<void> {
   const rows = await session.query("SELECT to_regclass('goethe_projections') AS found")
   if (rows[0].found !== null) return

@@ -1,3 +1,15 @@
+/**
+ * The public class `Projection`. It reads the log in batches, checks each batch, and lets `ReadModel` apply it in a
+ * transaction. Its collaborators each have one job:
+ *
+ * - `Continuity` notices removed events and a restored log.
+ * - `Releases` lets releases of the application with different topics or queries share one position.
+ * - `Standby` waits while a later version, or newer code, must apply the events.
+ * - `ProjectionHold` keeps retention away from unapplied events, and `Reporter` tells the log the position.
+ *
+ * A `Standing` is the stored progress of this version. It has a `shownId` while the version is built beside an earlier
+ * one that queries still read: the last event that the earlier one has applied.
+ */
 import {
   type AbortSignalLike,
   type AnyQuery,
@@ -325,7 +337,7 @@ export class Projection<
     this.#reporter.failed(error, present.attempts, present.events, state)
   }
 
-  /** Rejects if the last applied event is no place in this log. */
+  /** Rejects if the last applied event does not belong to the history of this log. */
   async #backlog(): Promise<Backlog> {
     const { version } = this.#options
     const versions = await this.#model.versions()
@@ -413,7 +425,7 @@ export class Projection<
         if (admitted === undefined) standing = await this.#model.standingSince(checked)
         else {
           const point = await this.#continuity.pointOf(admitted.events, checked)
-          const batch = { ...admitted, logId, point, isOwn: this.#isOwn, mayPublish }
+          const batch = { ...admitted, logId, point, shouldApply: this.#shouldApply, mayPublish }
           standing = await attempts.with(batch.events, () => this.#model.apply(batch, checked))
         }
         const { lastId } = standing.progress
@@ -436,14 +448,14 @@ export class Projection<
    * It waits in real time, because no clock of a test moves the other process.
    */
   async #giveHeadStart(
-    known: Standing,
+    before: Standing,
     events: readonly LogEvent[],
     signal: AbortSignal,
   ): Promise<Standing> {
-    if (events.every(({ id }) => id <= known.progress.lastId)) return known
+    if (events.every(({ id }) => id <= before.progress.lastId)) return before
     await pause(systemClock(), headStartMs, signal)
     if (signal.aborted) throw abortedError(signal)
-    const standing = await this.#model.standingSince(known.progress)
+    const standing = await this.#model.standingSince(before.progress)
     this.#reporter.applied(standing.progress.lastId)
     this.#hold.applied(standing.progress.lastId)
     return standing
@@ -456,7 +468,7 @@ export class Projection<
   }
 
   /** Over several topics, false for dead letters of events among them. */
-  readonly #isOwn = (event: LogEvent): boolean => !isCopyWithin(this.#selector, event)
+  readonly #shouldApply = (event: LogEvent): boolean => !isCopyWithin(this.#selector, event)
 
   /** Runs `work` until `close` is called or the caller's signal fires, which fires its signal. */
   async #call(

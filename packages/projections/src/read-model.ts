@@ -1,3 +1,8 @@
+/**
+ * Decides what each transaction of a projection does: create a version of the read model, apply events, publish the
+ * version, or roll back to it. Each decision is made inside the transaction, from the stored state, so several
+ * instances can run at once. A step is one call of the program's `create`, `apply`, `applyRedacted` or `publish`.
+ */
 import { GoetheError, type LogEvent } from '@goethe/core'
 import { EndedTransaction, brokenError } from './ended-transaction.js'
 import { stepsFor } from './event-steps.js'
@@ -40,13 +45,13 @@ export interface Standing {
 /** Successive events of the log. */
 export interface Batch {
   readonly events: readonly LogEvent[]
-  /** What the state says of the releases after these events. */
+  /** What the state says after these events about the releases of the application that share this version. */
   readonly releases: Progress['releases']
   readonly logId: string | undefined
-  /** The point of the last event. */
+  /** The point of the last event in the log's history. */
   readonly point: string | undefined
   /** False for an event that only moves the position. */
-  isOwn(event: LogEvent): boolean
+  shouldApply(event: LogEvent): boolean
   /** True if the version is complete once it has all that the former one shows. */
   readonly mayPublish: boolean
 }
@@ -95,7 +100,7 @@ export class ReadModel<Transaction> {
     return this.#standing(versions!)
   }
 
-  /** Creates the read model if this version is new. Before that, `onStored` gets the version that queries read. */
+  /** Creates the read model if this version is new. Before that, `check` gets the version that queries read. */
   async begin(
     history: History,
     check: (current: Progress | undefined, isRebuild: boolean) => Promise<void>,
@@ -109,7 +114,7 @@ export class ReadModel<Transaction> {
     const start = await startIn(history)
     return this.#update((versions) => {
       const progress = this.#progress(versions)
-      if (progress === undefined) return this.#entry(versions, start)
+      if (progress === undefined) return this.#resumeOrCreate(versions, start)
       const { source, ...traits } = this.#traits
       const noted = { since: start.since, source, ...progress, ...traits }
       return { versions: withProgress(versions!, noted), steps: [] }
@@ -136,7 +141,7 @@ export class ReadModel<Transaction> {
     let isStalled = false
     await this.#change((versions) => {
       isStalled = versions !== undefined && encodeVersions(versions) === encodeVersions(stalled)
-      return isStalled ? this.#entry(versions, start) : undefined
+      return isStalled ? this.#resumeOrCreate(versions, start) : undefined
     })
     return isStalled
   }
@@ -146,7 +151,7 @@ export class ReadModel<Transaction> {
    * nothing if another instance has stored another position, which may be of another history, or if a release has joined.
    */
   apply(batch: Batch, checked: Progress): Promise<Standing> {
-    const { events, releases, logId, point, isOwn, mayPublish } = batch
+    const { events, releases, logId, point, shouldApply, mayPublish } = batch
     return this.#update((stored) => {
       const progress = this.#progressAt(stored, checked)
       if (progress === undefined || !hasSameReleases(progress, checked)) return undefined
@@ -161,7 +166,7 @@ export class ReadModel<Transaction> {
         lastId,
         last: { topic, sequence, logId, point },
       })
-      const plan = { versions, steps: stepsFor(left.filter(isOwn), this.#options) }
+      const plan = { versions, steps: stepsFor(left.filter(shouldApply), this.#options) }
       return (mayPublish ? this.#publication(plan, lastId) : undefined) ?? plan
     })
   }
@@ -186,11 +191,11 @@ export class ReadModel<Transaction> {
     completeId: bigint,
   ): Plan<Transaction> | undefined {
     if (!this.#isNext(versions) || versions.current.lastId > completeId) return undefined
-    return { versions: withNextAsCurrent(versions), steps: [...steps, ...this.#published] }
+    return { versions: withNextAsCurrent(versions), steps: [...steps, ...this.#publishSteps] }
   }
 
   /** A version whose read model was kept continues from its position. Any other one starts empty. */
-  #entry(versions: Versions | undefined, start: Start): Plan<Transaction> {
+  #resumeOrCreate(versions: Versions | undefined, start: Start): Plan<Transaction> {
     const kept = versions?.kept?.find(({ version }) => version === this.#options.version)
     if (kept === undefined || !this.#isSeparate) return this.#creation(versions, start)
     return { versions: withNew(versions, kept, true), steps: [] }
@@ -204,11 +209,11 @@ export class ReadModel<Transaction> {
     const steps = create === undefined ? [] : [create]
     return {
       versions: created,
-      steps: created.next === undefined ? [...steps, ...this.#published] : steps,
+      steps: created.next === undefined ? [...steps, ...this.#publishSteps] : steps,
     }
   }
 
-  get #published(): Plan<Transaction>['steps'] {
+  get #publishSteps(): Plan<Transaction>['steps'] {
     const { publish } = this.#options
     return publish === undefined ? [] : [publish]
   }

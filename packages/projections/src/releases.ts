@@ -37,7 +37,7 @@ export class Releases<Transaction> {
   async join(standing: Standing, signal: AbortSignal): Promise<Standing> {
     const { lastId } = standing.progress
     await this.check(standing.progress, signal)
-    if (this.#listOf(standing.progress).some(this.#isOwn)) return standing
+    if (this.#listOf(standing.progress).some(this.#isThisRelease)) return standing
     return this.#context.model.note((stored) => ({ releases: this.#joined(stored, lastId) }))
   }
 
@@ -48,7 +48,8 @@ export class Releases<Transaction> {
     const all = this.#listOf(progress)
     // After the overlap, the stored list still tells how far this release has come.
     const storedId =
-      (all.find(this.#isOwn) ?? progress.releases?.all.find(this.#isOwn))?.lastId ?? 0n
+      (all.find(this.#isThisRelease) ?? progress.releases?.all.find(this.#isThisRelease))?.lastId ??
+      0n
     const after =
       this.#checkedId > storedId && this.#checkedId <= lastId ? this.#checkedId : storedId
     if (options.skipTrimmed || after >= lastId) return
@@ -62,7 +63,7 @@ export class Releases<Transaction> {
   }
 
   /**
-   * The first of these events that this instance may apply, and the list to store with them. Resolves to undefined if
+   * The leading events that this instance may apply, and the list to store with them. Resolves to undefined if
    * it has waited until another instance moved the position.
    */
   async admit(
@@ -73,10 +74,10 @@ export class Releases<Transaction> {
     const { log, source, options, standby } = this.#context
     await this.check(progress, signal)
     const { sinceMs, all } = this.#joined(progress, progress.lastId)
-    const isNewest = this.#isOwn(all.at(-1)!)
+    const isNewest = this.#isThisRelease(all.at(-1)!)
     const dropped = new Set<Release>()
     let events = given
-    for (const other of all.filter((one) => !this.#isOwn(one))) {
+    for (const other of all.filter((one) => !this.#isThisRelease(one))) {
       const range = { from: { after: progress.lastId }, to: events.at(-1)!.id, signal }
       const next = await firstOnlyIn(log, other.source, [source], range).catch((error: unknown) => {
         // The program may have lost its permission for a topic that it no longer reads.
@@ -98,7 +99,7 @@ export class Releases<Transaction> {
     const kept = all
       .filter((one) => !dropped.has(one))
       .map((one) =>
-        this.#isOwn(one) || one.lastId === progress.lastId ? { ...one, lastId: id } : one,
+        this.#isThisRelease(one) || one.lastId === progress.lastId ? { ...one, lastId: id } : one,
       )
     return { events, releases: kept.length > 1 ? { sinceMs, all: kept } : undefined }
   }
@@ -107,7 +108,7 @@ export class Releases<Transaction> {
   #joined(progress: Progress, lastId: bigint): NonNullable<Progress['releases']> {
     const all = this.#listOf(progress)
     const nowMs = this.#nowMs()
-    if (all.some(this.#isOwn)) return { sinceMs: progress.releases?.sinceMs ?? nowMs, all }
+    if (all.some(this.#isThisRelease)) return { sinceMs: progress.releases?.sinceMs ?? nowMs, all }
     return { sinceMs: nowMs, all: [...all, { source: this.#context.source, lastId }] }
   }
 
@@ -120,7 +121,8 @@ export class Releases<Transaction> {
     return at === -1 ? [writer, ...all] : all.with(at, writer)
   }
 
-  readonly #isOwn = ({ source }: Release): boolean => isSameSource(source, this.#context.source)
+  readonly #isThisRelease = ({ source }: Release): boolean =>
+    isSameSource(source, this.#context.source)
 
   #nowMs(): number {
     return Number(this.#context.options.clock.now() / 1_000_000n)

@@ -1,5 +1,5 @@
 /**
- * Tells the log how a projection stands, so that the console, the command line and the metrics show it.
+ * Tells the log a projection's position and errors, so that the console, the command line and the metrics show it.
  * The projection never waits for a report and never fails by one.
  */
 import {
@@ -24,7 +24,7 @@ const heartbeatMs = 10_000
 const timeoutMs = 5000
 
 /** After these errors, the same report may succeed later. */
-const passing: readonly GoetheErrorCode[] = [
+const transientCodes: readonly GoetheErrorCode[] = [
   'GOETHE_ABORTED',
   'GOETHE_CANCELLED',
   'GOETHE_DEADLINE',
@@ -48,7 +48,7 @@ export class Reporter {
   /** Defined while the projection runs. */
   #endHeartbeats: (() => void) | undefined
   #isHeartbeatDue = false
-  #hasNews = false
+  #hasUnsent = false
   #isUrgent = false
   #hasFailed = false
   #isOver = false
@@ -75,7 +75,7 @@ export class Reporter {
   stands(lastId: bigint): void {
     if (lastId === this.#lastId) return
     this.#lastId = lastId
-    this.#hasNews = true
+    this.#hasUnsent = true
   }
 
   /** An attempt has worked. */
@@ -93,9 +93,9 @@ export class Reporter {
     // The log could not tell whether the message quotes an event that is redacted by now.
     const message =
       events.length > 1 ? `One of ${events.length} events has failed` : (textOfError(error) ?? '')
-    const place = event && { topic: event.topic, id: event.id, sequence: event.sequence }
-    this.#error = { message, attempts, event: place }
-    this.#hasNews = true
+    const reference = event && { topic: event.topic, id: event.id, sequence: event.sequence }
+    this.#error = { message, attempts, event: reference }
+    this.#hasUnsent = true
     this.#become(state)
     this.#sendSoon()
   }
@@ -109,9 +109,9 @@ export class Reporter {
     this.flush()
   }
 
-  /** Sends the news without the pause. */
+  /** Sends what has changed without the pause. */
   flush(): void {
-    this.#isUrgent = this.#hasNews
+    this.#isUrgent = this.#hasUnsent
     this.#sendSoon()
   }
 
@@ -125,14 +125,14 @@ export class Reporter {
   #become(state: ProjectionState): void {
     if (state === this.#state) return
     this.#state = state
-    this.#hasNews = true
+    this.#hasUnsent = true
     this.#isUrgent = true
   }
 
   #sendSoon(): void {
     if (this.#isOver || this.#sending !== undefined) return
     const mustWait = this.#endPause !== undefined && (!this.#isUrgent || this.#hasFailed)
-    if (this.#hasNews && !mustWait) this.#sendNews()
+    if (this.#hasUnsent && !mustWait) this.#sendUnsent()
     else if (this.#isHeartbeatDue) this.#sendHeartbeat()
   }
 
@@ -145,7 +145,7 @@ export class Reporter {
     this.#sending = this.#deliver(report, true).then(goOn, goOn)
   }
 
-  #sendNews(): void {
+  #sendUnsent(): void {
     this.#endPause?.()
     this.#sending = this.#send().then((goesOn) => {
       this.#sending = undefined
@@ -163,7 +163,7 @@ export class Reporter {
     const { version, match } = this.#projection
     const error = this.#error
     const report = { version, match, lastId: this.#lastId, state: this.#state, error }
-    this.#hasNews = false
+    this.#hasUnsent = false
     this.#isUrgent = false
     try {
       await this.#deliver(report, false)
@@ -171,9 +171,9 @@ export class Reporter {
       this.#hasFailed = false
       return true
     } catch (failure) {
-      this.#hasNews = true
+      this.#hasUnsent = true
       this.#hasFailed = true
-      return passing.some((code) => isGoetheError(failure, code))
+      return transientCodes.some((code) => isGoetheError(failure, code))
     }
   }
 
@@ -185,7 +185,7 @@ export class Reporter {
       const { name } = this.#projection
       await this.#log.reportProjection(this.#topics, name, { instance, ...report }, { signal })
     } catch (failure) {
-      // A program may have the right to read, and no other.
+      // A program may have the permission to read, and no other.
       if (isGoetheError(failure, 'GOETHE_FORBIDDEN')) this.#isOver = true
       // `close` must not wait once more for a server that is gone.
       if (signal.aborted && this.#endHeartbeats === undefined) this.#isHeartbeatDue = false

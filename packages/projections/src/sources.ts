@@ -30,13 +30,13 @@ export async function firstOnlyIn(
   )
   if (rest === undefined) return undefined
   const selector = checkReadTopics(source.topics)
-  const known = others.map(({ topics, match }) => ({ topics, query: checkQuery(match) }))
+  const checkedOthers = others.map(({ topics, match }) => ({ topics, query: checkQuery(match) }))
   const options = { ...range, match: rest.match, consistency: 'linearizable' } as const
   for await (const event of log.read(rest.topics, { ...options, skipTrimmed: true })) {
-    const isKnown = known.some(
+    const isInOthers = checkedOthers.some(
       ({ topics, query }) => selects(topics, event.topic) && matchesEvent(query, event),
     )
-    if (!isKnown && !isCopyWithin(selector, event)) return event
+    if (!isInOthers && !isCopyWithin(selector, event)) return event
   }
   return undefined
 }
@@ -72,10 +72,10 @@ function without(source: Source, other: Source): Source | undefined {
 }
 
 function topicsWithout(topics: ReadTopics, others: ReadTopics): ReadTopics | undefined {
-  const [own, other] = [checkReadTopics(topics), checkReadTopics(others)]
-  if (own.type === 'prefix')
-    return other.type === 'prefix' && own.prefix.startsWith(other.prefix) ? undefined : topics
-  const names = own.type === 'list' ? own.topics : [own.topic]
+  const [first, other] = [checkReadTopics(topics), checkReadTopics(others)]
+  if (first.type === 'prefix')
+    return other.type === 'prefix' && first.prefix.startsWith(other.prefix) ? undefined : topics
+  const names = first.type === 'list' ? first.topics : [first.topic]
   const left = names.filter((topic) => !selects(others, topic))
   return left.length === 0 ? undefined : left
 }

@@ -19,9 +19,9 @@ import {
 } from './versions.js'
 
 /** How long the state may stand still, unless `rollBackAfterMs` says so. A request may be waiting. */
-const patienceMsDefault = 10_000
+const stallMsDefault = 10_000
 
-/** A running instance applies an event within milliseconds, so `catchUp` looks again soon. */
+/** A running instance applies an event within milliseconds, so `catchUp` polls again soon. */
 const firstPauseMs = 5
 const pauseMsMax = 250
 
@@ -37,7 +37,8 @@ interface StandbyContext<Transaction> {
   readonly continuity: Continuity
 }
 
-type Pace = 'complete' | 'moving' | 'stalled'
+/** Whether the version that queries read has the awaited events, is applying them, or has stopped doing so. */
+type Activity = 'complete' | 'moving' | 'stalled'
 
 export class Standby<Transaction> {
   readonly #context: StandbyContext<Transaction>
@@ -61,10 +62,10 @@ export class Standby<Transaction> {
    * version may apply events again. Rejects with GOETHE_FENCED if neither can happen.
    */
   async awaitReplacement(id: bigint, signal: AbortSignal): Promise<boolean> {
-    for (let looks = 0; ; looks++) {
-      const pace = await this.#watchReplacement(id, signal)
-      if (pace !== 'moving') return pace === 'complete'
-      await this.#pause(doubledMs(looks, firstPauseMs, pauseMsMax), signal)
+    for (let polls = 0; ; polls++) {
+      const activity = await this.#watchReplacement(id, signal)
+      if (activity !== 'moving') return activity === 'complete'
+      await this.#pause(doubledMs(polls, firstPauseMs, pauseMsMax), signal)
     }
   }
 
@@ -81,22 +82,22 @@ export class Standby<Transaction> {
    */
   async awaitOthers(id: bigint, signal: AbortSignal): Promise<boolean> {
     const { model, options } = this.#context
-    for (let looks = 0; ; looks++) {
+    for (let polls = 0; ; polls++) {
       const versions = await model.versions()
       // The caller may be about to query a version that is not published yet.
       if (versions === undefined || versions.current.version < options.version) return false
-      const pace = await this.#paceOf(versions, id, signal)
-      if (pace !== 'moving') return pace === 'complete'
-      await this.#pause(doubledMs(looks, firstPauseMs, pauseMsMax), signal)
+      const activity = await this.#activityOf(versions, id, signal)
+      if (activity !== 'moving') return activity === 'complete'
+      await this.#pause(doubledMs(polls, firstPauseMs, pauseMsMax), signal)
     }
   }
 
   /** For an instance before an event of another release: resolves to true when the position moves, and to false if it does not. */
   async awaitMove({ lastId }: Progress, signal: AbortSignal): Promise<boolean> {
-    for (let looks = 0; ; looks++) {
+    for (let polls = 0; ; polls++) {
       if ((await this.#context.model.progress())?.lastId !== lastId) return true
       if (this.#hasStalledAt(String(lastId))) return false
-      await this.#pause(doubledMs(looks, firstPauseMs, pauseMsMax), signal)
+      await this.#pause(doubledMs(polls, firstPauseMs, pauseMsMax), signal)
     }
   }
 
@@ -109,11 +110,11 @@ export class Standby<Transaction> {
     const { store, version, rollBackAfterMs, onError } = options
     const versions = await model.versions()
     if (versions === undefined || !isReplaced(versions, version)) return undefined
-    const pace = await this.#paceOf(versions, id, signal)
-    if (pace !== 'stalled') return pace
+    const activity = await this.#activityOf(versions, id, signal)
+    if (activity !== 'stalled') return activity
     const stall =
       `Queries read version ${versions.current.version} of projection '${store.name}', which has not ` +
-      `applied a waiting event for ${this.#patienceMs} ms`
+      `applied a waiting event for ${this.#stallMs} ms`
     if (rollBackAfterMs === undefined) {
       throw new GoetheError(
         'GOETHE_FENCED',
@@ -129,7 +130,11 @@ export class Standby<Transaction> {
   }
 
   /** Without `id`, all events count. */
-  async #paceOf(versions: Versions, id: bigint | undefined, signal: AbortSignal): Promise<Pace> {
+  async #activityOf(
+    versions: Versions,
+    id: bigint | undefined,
+    signal: AbortSignal,
+  ): Promise<Activity> {
     if (id !== undefined && versions.current.lastId >= id) return 'complete'
     const to = id === undefined ? undefined : id + 1n
     const next = await this.backlogOf(versions).first({ to, consistency: 'linearizable', signal })
@@ -141,11 +146,11 @@ export class Standby<Transaction> {
   #hasStalledAt(key: string): boolean {
     const nowMs = this.#elapsedMs()
     if (this.#standstill?.key !== key) this.#standstill = { key, sinceMs: nowMs }
-    return nowMs - this.#standstill.sinceMs >= this.#patienceMs
+    return nowMs - this.#standstill.sinceMs >= this.#stallMs
   }
 
-  get #patienceMs(): number {
-    return this.#context.options.rollBackAfterMs ?? patienceMsDefault
+  get #stallMs(): number {
+    return this.#context.options.rollBackAfterMs ?? stallMsDefault
   }
 
   async #pause(delayMs: number, signal: AbortSignal): Promise<void> {

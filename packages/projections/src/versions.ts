@@ -124,8 +124,8 @@ export function withNew(
 }
 
 export function withProgress(versions: Versions, progress: Progress): Versions {
-  const place = versions.current.version === progress.version ? 'current' : 'next'
-  return { ...versions, [place]: progress }
+  const key = versions.current.version === progress.version ? 'current' : 'next'
+  return { ...versions, [key]: progress }
 }
 
 /** Lets queries read the version that was built beside the current one. A rollback can go back by one version. */

@@ -6,22 +6,22 @@
 const queues = Symbol.for('@goethe/projections/queues')
 
 /** Runs `work` after all earlier works with the same name, also if they failed. */
-export async function takingTurns<Result>(
+export async function withDatabaseLock<Result>(
   database: object,
   name: string,
   work: () => Promise<Result>,
 ): Promise<Result> {
   const last = queuesOf(database)
   const before = last.get(name)
-  const turn = (async () => {
+  const result = (async () => {
     await before?.catch(() => undefined)
     return work()
   })()
-  last.set(name, turn)
+  last.set(name, result)
   try {
-    return await turn
+    return await result
   } finally {
-    if (last.get(name) === turn) last.delete(name)
+    if (last.get(name) === result) last.delete(name)
   }
 }
 
