@@ -22,8 +22,8 @@ export const mutants: Mutant[] = [
   {
     name: 'a handler that decides on a newer event uses an attempt',
     ...worker,
-    before: 'own ?? newerVersionIn(error)',
-    after: 'own',
+    before: 'eventError ?? newerVersionIn(error)',
+    after: 'eventError',
   },
   {
     name: 'an event that nobody knows comes every second',

@@ -27,8 +27,8 @@ export const mutants: Mutant[] = [
     name: 'an upcast gives NaN beside a transform without an error',
     promise,
     file: check,
-    before: 'if (misfits.length > 0) {',
-    after: 'if (misfits.length < 0) {',
+    before: 'if (shapeIssues.length > 0) {',
+    after: 'if (shapeIssues.length < 0) {',
     tests,
   },
   {

@@ -62,8 +62,8 @@ function escaped(characters: string): string {
 }
 
 /**
- * Throws GOETHE_INVALID_ARGUMENT unless these are the attributes of a CloudEvent of version 1.0. `place`
- * names their place in the request.
+ * Throws GOETHE_INVALID_ARGUMENT unless these are the attributes of a CloudEvent of version 1.0. `place` says for the
+ * error where they are in the request.
  */
 export function checkAttributes(attributes: Attributes, place: string): void {
   const version = attributes.get('specversion')

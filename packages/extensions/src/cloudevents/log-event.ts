@@ -22,22 +22,22 @@ const typeDefault = 'goethe.event'
 
 const subjectTag = 'subject:'
 
-/** Attributes that tell where an event is in the log. Another log would give it another place. */
-const places = ['goetheid', 'goethetopic']
+/** Attributes that tell where an event is in the log. Another log would give it another position. */
+const positionAttributes = ['goetheid', 'goethetopic']
 
 /** Carries `schemaVersion`, without which readers would upcast the event again. Others may use `schemaversion`. */
 const versionAttribute = 'goetheversion'
 
 /** Attributes that `cloudEventOf` sets by rules of their own. */
-const known = new Set([
+const specialAttributes = new Set([
   ...['specversion', 'id', 'source', 'type', 'subject', 'time', 'datacontenttype', 'dataschema'],
-  ...[...places, 'goethetags'],
+  ...[...positionAttributes, 'goethetags'],
 ])
 
 /** Returns the event to append for a CloudEvent whose data, or which itself, is the payload. */
 export function newEventOf(attributes: Attributes, payload: Uint8Array): NewEvent {
   const rest = new Map(attributes)
-  for (const name of ['specversion', ...places]) rest.delete(name)
+  for (const name of ['specversion', ...positionAttributes]) rest.delete(name)
   // What the log does not accept as a type or tag stays in the metadata.
   const type = take(rest, 'type', (text) => accepted({ type: text })?.type)
   const subject = take(rest, 'subject', (text) => accepted({ tags: [subjectTag + text] })?.tags)
@@ -103,7 +103,7 @@ export function cloudEventOf(event: LogEvent): CloudEvent {
   const mediaType = validMediaType(text('datacontenttype'))
   set('datacontenttype', mediaType ?? (isCloudEvent ? undefined : typeOfPayload(event.payload)))
   set('dataschema', uriOf(text('dataschema') ?? ''))
-  for (const [name, value] of given) if (!known.has(name)) set(name, value)
+  for (const [name, value] of given) if (!specialAttributes.has(name)) set(name, value)
   const tags = event.tags.filter((tag) => tag !== subject)
   set('goethetags', tags.length > 0 ? JSON.stringify(tags) : undefined)
   const version = JSON.stringify(event.metadata?.['schemaVersion'] ?? null)

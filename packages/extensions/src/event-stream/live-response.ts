@@ -1,4 +1,8 @@
-/** The whole response of a live route: its headers, its resume position and its events. */
+/**
+ * Builds the whole response of a route that sends server-sent events to a web page: its headers, its resume position
+ * and its events. A browser reconnects by itself with the last id that it got. So most of this file decides whether a
+ * page may resume there, or must reload because it has missed events that are too old or were removed.
+ */
 import {
   ArgumentError,
   type BasicLogApi,
@@ -115,21 +119,21 @@ export async function liveResponse(
     const needsAll = match === undefined && since === undefined
     let after = resumeId ?? (await idBefore(log, topics, from))
     const isNew = needsAll && resumeId === undefined
-    if (isNew) after = await idBehindLosses(log, topics, after)
+    if (isNew) after = await idAfterRemoved(log, topics, after)
     position = positionMessage(after)
     if (signal?.aborted !== true) {
-      const afterBatch = isNew && from !== 'end' ? await stepBehindLosses(log, topics) : undefined
+      const afterBatch = isNew && from !== 'end' ? await skippingRemoved(log, topics) : undefined
       const isLimited = resumeId !== undefined && from !== 'start'
       const rest = { from: { after }, since, match, signal }
       const missed = isLimited && (await missedOldEvents(log, topics, rest, from))
       if (missed === true) return new Response(reloadMessage, { headers })
       const events =
         missed === false
-          ? withoutLetters(topics, log.read(topics, { follow: true, ...rest }))
+          ? withoutDeadLetters(topics, log.read(topics, { follow: true, ...rest }))
           : missed
       const checked =
         needsAll && missed === false && (resumeId !== undefined || from === 'end')
-          ? withoutLoss(log, topics, after, events)
+          ? failingOnRemoval(log, topics, after, events)
           : events
       const head = `${position}retry: ${retryMs}\n\n`
       return new Response(
@@ -184,7 +188,7 @@ function positionMessage(id: bigint): string {
   return `id: ${id}\nevent: position\ndata: "${id}"\n`
 }
 
-async function hasLost(log: LiveLog, topics: ReadTopics, after: bigint): Promise<boolean> {
+async function hasRemovedEvents(log: LiveLog, topics: ReadTopics, after: bigint): Promise<boolean> {
   // A deletion begins as a trim, so this order misses none that is in flight.
   const topic =
     (await lostTopic(log, topics, { trimmedAfter: after })) ??
@@ -192,23 +196,26 @@ async function hasLost(log: LiveLog, topics: ReadTopics, after: bigint): Promise
   return topic !== undefined
 }
 
-/** Moves a position of a new page behind the events that are gone, so that it does not seem to have missed them. */
-async function idBehindLosses(log: LiveLog, topics: ReadTopics, after: bigint): Promise<bigint> {
-  if (!(await hasLost(log, topics, after))) return after
+/** Moves a position of a new page past the events that are gone, so that it does not seem to have missed them. */
+async function idAfterRemoved(log: LiveLog, topics: ReadTopics, after: bigint): Promise<bigint> {
+  if (!(await hasRemovedEvents(log, topics, after))) return after
   const lastId = pointOfText((await log.history()).point)?.lastId ?? after
   const nextId = await firstIdOf(log.read(topics, { from: { after }, limit: 1 }))
   if (nextId !== undefined) return nextId - 1n
   return lastId > after ? lastId : after
 }
 
-/** Events that were gone when a page opened may follow the last stored one. The page gets a position behind them with that event. */
-async function stepBehindLosses(
+/**
+ * Removed events may have higher ids than the last event that is left. So after that event, a new page gets a position
+ * past them, or else it would seem to have missed them when it reconnects.
+ */
+async function skippingRemoved(
   log: LiveLog,
   topics: ReadTopics,
 ): Promise<StreamMessages['afterBatch']> {
   const last = await log.seek(topics, 'end')
   if (last === undefined) return undefined
-  const behind = await idBehindLosses(log, topics, last.id)
+  const behind = await idAfterRemoved(log, topics, last.id)
   if (behind === last.id) return undefined
   return (lastId) => (lastId === last.id ? `${positionMessage(behind)}\n` : '')
 }
@@ -217,7 +224,7 @@ async function stepBehindLosses(
  * Rejects if an event after the id is gone. It asks before the first batch, which may never come, and after it, because
  * that batch begins with the nearest event. From then on, the read notices a gap itself.
  */
-function withoutLoss(
+function failingOnRemoval(
   log: LiveLog,
   topics: ReadTopics,
   after: bigint,
@@ -225,7 +232,7 @@ function withoutLoss(
 ): EventBatches {
   const all = events.batches()
   const check = async (): Promise<void> => {
-    if (await hasLost(log, topics, after))
+    if (await hasRemovedEvents(log, topics, after))
       throw new GoetheError('GOETHE_EVENT_NOT_FOUND', 'The page has missed removed events')
   }
   let isChecked = false
@@ -277,7 +284,7 @@ async function firstIdOf(events: EventBatches): Promise<bigint | undefined> {
 }
 
 /** A server of release 0.14 sends dead letters to a reader of '*'. A generator would not do, because its `return` waits for the next event. */
-function withoutLetters(topics: ReadTopics, events: EventBatches): EventBatches {
+function withoutDeadLetters(topics: ReadTopics, events: EventBatches): EventBatches {
   const selector = checkReadTopics(topics)
   if (selector.type !== 'prefix') return events
   const all = events.batches()

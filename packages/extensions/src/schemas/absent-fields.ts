@@ -1,4 +1,7 @@
-/** A Standard Schema does not list its fields. So this code watches which ones it looks for. */
+/**
+ * Finds out which fields a schema has. A Standard Schema does not list them. So this runs the schema on proxies of the
+ * data, and records which fields it looks for.
+ */
 import { type Field, dataOfJson } from './data-fields.js'
 import { isPlain } from './same-output.js'
 
@@ -30,10 +33,10 @@ export function watch(json: string, validate: (data: unknown) => unknown): Watch
       return value.map((member, at) => watched(member, [...path, `${at}`], `${name}[]`))
     for (const key of Object.keys(value))
       value[key] = watched(value[key], [...path, key], `${name}.${key}`)
-    const noted = new Set<string>()
+    const recorded = new Set<string>()
     const note = (key: string | symbol): void => {
-      if (typeof key !== 'string' || key in value || probes.has(key) || noted.has(key)) return
-      noted.add(key)
+      if (typeof key !== 'string' || key in value || probes.has(key) || recorded.has(key)) return
+      recorded.add(key)
       const field = fields.get(`${name}.${key}`) ?? { name: `${name}.${key}`, places: [] }
       field.places.push({ path: [...path, key], value: undefined })
       fields.set(field.name, field)

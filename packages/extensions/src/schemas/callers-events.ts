@@ -1,4 +1,7 @@
-/** What schemas do with the events that the callers of a server send. */
+/**
+ * Checks the events that callers send to a server whose log has schemas. Unlike the program's own appends, these may
+ * have any declared version, and may belong to the workflow journal of a client.
+ */
 import { ArgumentError, type NewEvent, type Payload, type TimeInput } from '@goethe/core'
 import { checkTime } from '@goethe/core/internal'
 import { cloudEventType } from '../cloudevents/media-type.js'

@@ -1,4 +1,11 @@
-/** A server and its callers are updated at different times, so a caller may send any declared version. */
+/**
+ * Checks an event that a caller sends to a server, by the schema of the version that the event names. A server and its
+ * callers are updated at different times, so a caller may send any declared version.
+ *
+ * An event has a "mark" in its metadata if its payload is already the output of a schema. The mark names the version,
+ * and is valid only if its checksum fits the payload. `written` is the schema of the server's appends, and `read` that
+ * of its readers, which is one version later after `prepare`.
+ */
 import { ArgumentError, type LogEvent, type NewEvent } from '@goethe/core'
 import { describeValue } from '@goethe/core/internal'
 import { checkedBy, storedData } from './checked-new-event.js'
@@ -47,8 +54,9 @@ export function checkedInItsVersion(
   const upcast = (data: unknown): unknown =>
     written.upcast(data, version, unstored(event, topic, id))
   try {
-    const own = version === written.version ? written : written.earlierVersion(version, upcast)
-    if (own !== undefined) return checkedBy(own, guarded, event)
+    const ofVersion =
+      version === written.version ? written : written.earlierVersion(version, upcast)
+    if (ofVersion !== undefined) return checkedBy(ofVersion, guarded, event)
     return checkedBy(written, formOf, upcastEvent(written, event, upcast, isAssumed))
   } catch (error) {
     if (!isAssumed) throw error

@@ -1,3 +1,7 @@
+/**
+ * The consumer of a log with schemas. During an update, a worker may get an event in a version that only newer code
+ * knows. It then postpones the event for another worker, instead of using up its attempts.
+ */
 import type { ConsumerApi, Delivery, LogEvent, NackOptions } from '@goethe/core'
 import { isError } from '@goethe/core/internal'
 import { withMembers } from '../with-members.js'
@@ -6,7 +10,7 @@ import { mappedIterator } from './mapped-reader.js'
 import { NewerEvents } from './newer-events.js'
 import { NewerVersionError } from './schema-error.js'
 
-/** A chain of causes may be a circle. */
+/** A chain of causes may have a cycle. */
 const causesMax = 10
 
 /** Returns a consumer with checked events, which leaves the events of newer versions to other workers. */
@@ -60,23 +64,26 @@ class Attempt {
         this.#isAcknowledged = true
         return original.ack()
       },
-      nack: (options?: NackOptions) => this.#leave(options?.error) ?? original.nack(options),
+      nack: (options?: NackOptions) =>
+        this.#postponeIfNewer(options?.error) ?? original.nack(options),
     })
   }
 
   /** Takes the error of a handler, and throws it again unless a newer version has caused it. */
   readonly fail = (error: unknown): Promise<void> => {
-    const leaving = this.#leave(error)
+    const leaving = this.#postponeIfNewer(error)
     if (leaving === undefined) throw error
     return leaving
   }
 
-  #leave(error: unknown): Promise<void> | undefined {
+  #postponeIfNewer(error: unknown): Promise<void> | undefined {
     if (this.#isAcknowledged) return undefined
     const { event } = this.delivery
     // The program may have replaced the error of `data`. Or it has read another event, as `decide` does.
-    const own = CheckedEvent.wasAsked(event) ? CheckedEvent.newerVersionErrorOf(event) : undefined
-    const reason = own ?? newerVersionIn(error)
+    const eventError = CheckedEvent.wasAsked(event)
+      ? CheckedEvent.newerVersionErrorOf(event)
+      : undefined
+    const reason = eventError ?? newerVersionIn(error)
     return reason && this.#newer.leave(this.#original, reason)
   }
 }

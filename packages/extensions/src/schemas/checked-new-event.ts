@@ -1,3 +1,10 @@
+/**
+ * Checks an event that the program appends, and returns it as the log must store it.
+ *
+ * A stored event has a "mark" in its metadata if its payload is the output of its schema. The mark's checksum ties it
+ * to that payload. So a new event with a valid mark is a copy of a stored one, and its transforms must not run again.
+ * `written` is the schema for appends, and `read` that for readers, which is one version later after `prepare`.
+ */
 import {
   ArgumentError,
   type LogEvent,
@@ -74,13 +81,16 @@ function checkedCopy({ written, read }: TypeSchemas, event: NewEvent, copy: LogE
     }
     const schemaVersion = wasTransformed(copy) ? outputVersion(version) : versionField(version)
     const tagged = withTags(plainEvent(event) ?? event, tagging.tagsOfCopy(copy))
-    return withOwnFields(tagged, { schemaVersion })
+    return withSchemaMetadata(tagged, { schemaVersion })
   } catch (error) {
     throw withAdvice(asRefusal(error), relayAdvice)
   }
 }
 
-/** One such event would make each later fold or command on its topic throw. Returns the data if it has tried a read. */
+/**
+ * Throws ArgumentError if readers could not read the event, because one such event would make each later fold or
+ * command on its topic throw. Returns the data if it has tried a read.
+ */
 export function refuseUnreadable(
   read: EventSchema,
   event: NewEvent,
@@ -101,9 +111,9 @@ export function unknownTypeError(
   schemas: ReadonlyMap<string, TypeSchemas>,
   type: unknown,
 ): ArgumentError {
-  const known = [...schemas.keys()].join(', ')
+  const declaredTypes = [...schemas.keys()].join(', ')
   return new ArgumentError(
-    `An event must have one of the types with a schema, ${known}; got ${describeValue(type)}`,
+    `An event must have one of the types with a schema, ${declaredTypes}; got ${describeValue(type)}`,
   )
 }
 
@@ -133,7 +143,7 @@ export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent):
   // The log checks `data`, but it gets only a payload if the schema changes something.
   if (form.json !== json) checkKeptInJson('data', given.data, type)
   const stored = form.json === json ? given : withJson(given, form.json)
-  return withOwnFields(withTags(stored, schema.tagsOf(data)), form.metadata)
+  return withSchemaMetadata(withTags(stored, schema.tagsOf(data)), form.metadata)
 }
 
 function withJson(event: NewEvent, json: string): NewEvent {
@@ -150,7 +160,7 @@ function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
 }
 
 /** The version and the mark are those of this append, also if the program copied the metadata of another event. */
-function withOwnFields(event: NewEvent, fields: StoredForm['metadata']): NewEvent {
+function withSchemaMetadata(event: NewEvent, fields: StoredForm['metadata']): NewEvent {
   const metadata = storedMetadata(event)
   const changes = Object.entries(fields).some(([name, value]) => {
     return value !== undefined || Object.hasOwn(metadata ?? {}, name)

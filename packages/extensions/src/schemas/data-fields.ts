@@ -11,7 +11,7 @@ const decoder = new TextDecoder()
 
 type Path = readonly string[]
 
-/** A field of the data. Within an array, it has a place in each element. */
+/** A field of the data. `places` are its occurrences: within an array, there is one in each element. */
 export interface Field {
   /** Such as `data.items[].price`. */
   readonly name: string

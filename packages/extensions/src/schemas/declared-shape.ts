@@ -1,6 +1,7 @@
 /**
- * A schema gives no output for data that breaks a rule, so it hides the fields that it would add or convert. Its
- * Standard JSON Schema still names all fields and their types.
+ * Checks only the fields and types of a value, and ignores rules such as a minimum length. A schema gives no output for
+ * data that breaks a rule, so it hides the fields that it would add or convert. Its Standard JSON Schema still names
+ * all fields and their types.
  */
 import type { StandardJSONSchemaV1, StandardSchemaV1 } from '@standard-schema/spec'
 import { valueAt } from './data-fields.js'
@@ -23,7 +24,7 @@ interface Shape {
   readonly items?: Shape
 }
 
-interface Place {
+interface Context {
   readonly root: Shape
   readonly path: readonly string[]
   /** Gets the values that the shape allows in its fields, by their names. */
@@ -43,7 +44,7 @@ export type ShapeTest = (value: unknown) => Issue[]
 export function shapeTestOf(schema: StandardSchemaV1): ShapeTest {
   let root: Shape | undefined
   return (value) =>
-    misfitsOf(value, (root ??= shapeOf(schema)), { root, path: [], choices: new Map() })
+    mismatchesOf(value, (root ??= shapeOf(schema)), { root, path: [], choices: new Map() })
 }
 
 function shapeOf(schema: StandardSchemaV1): Shape {
@@ -56,18 +57,18 @@ function shapeOf(schema: StandardSchemaV1): Shape {
   }
 }
 
-function misfitsOf(value: unknown, shape: Shape, place: Place): Issue[] {
+function mismatchesOf(value: unknown, shape: Shape, context: Context): Issue[] {
   const { $ref, allOf, anyOf = shape.oneOf, required = [], prefixItems = [] } = shape
-  const { root, path, choices } = place
+  const { root, path, choices } = context
   const kind = kindOf(value)
   const unless = (fits: boolean, message = 'the value is missing or has another type'): Issue[] =>
     fits ? [] : [{ message, path }]
-  if ($ref) return misfitsOf(value, valueAt(root, $ref.split('/').slice(1)) ?? {}, place)
-  if (allOf) return allOf.flatMap((part) => misfitsOf(value, part, place))
-  if (anyOf) return unless(fitsUnion(value, anyOf, place))
+  if ($ref) return mismatchesOf(value, valueAt(root, $ref.split('/').slice(1)) ?? {}, context)
+  if (allOf) return allOf.flatMap((part) => mismatchesOf(value, part, context))
+  if (anyOf) return unless(fitsUnion(value, anyOf, context))
   const allowed = 'const' in shape ? [shape.const] : shape.enum
   if (allowed) {
-    choices.set(nameOf(place), { allowed, value })
+    choices.set(nameOf(context), { allowed, value })
     return unless(allowed.some((one) => kindOf(one) === kind))
   }
   if (shape.type === undefined)
@@ -80,26 +81,26 @@ function misfitsOf(value: unknown, shape: Shape, place: Place): Issue[] {
   const present = Object.keys(value).filter((key) => value[key] !== undefined)
   return [...new Set([...required, ...Object.keys(prefixItems), ...present])].flatMap((key) => {
     if (!named.has(key) && Object.keys(others).length === 0) return []
-    const inner = { ...place, path: [...path, key] }
-    return misfitsOf(valueAt(value, [key]), named.get(key) ?? others, inner)
+    const inner = { ...context, path: [...path, key] }
+    return mismatchesOf(valueAt(value, [key]), named.get(key) ?? others, inner)
   })
 }
 
 /** A list of allowed values is a rule, unless it tells two members of the union apart. */
-function fitsUnion(value: unknown, shapes: readonly Shape[], place: Place): boolean {
+function fitsUnion(value: unknown, shapes: readonly Shape[], context: Context): boolean {
   const members = shapes.map((shape) => {
     const choices: Choices = new Map()
-    return { choices, fits: misfitsOf(value, shape, { ...place, choices }).length === 0 }
+    return { choices, fits: mismatchesOf(value, shape, { ...context, choices }).length === 0 }
   })
   // A union around this one needs the values of all members.
   for (const [name, choice] of members.flatMap(({ choices }) => [...choices])) {
-    const allowed = [...(place.choices.get(name)?.allowed ?? []), ...choice.allowed]
-    place.choices.set(name, { ...choice, allowed })
+    const allowed = [...(context.choices.get(name)?.allowed ?? []), ...choice.allowed]
+    context.choices.set(name, { ...choice, allowed })
   }
   const isRuledOut = (choices: Choices): boolean =>
     [...choices].some(
       ([name, { allowed, value: found }]) =>
-        name !== nameOf(place) &&
+        name !== nameOf(context) &&
         !allowed.includes(found) &&
         members.some((other) =>
           other.choices.get(name)?.allowed.every((one) => !allowed.includes(one)),

@@ -1,3 +1,10 @@
+/**
+ * The schema of one type of event, with its versions: how a program declares it, and how a read gets an event's data.
+ *
+ * By default, an append stores the output of the schema, with a "mark" in the metadata that says so. A read upcasts
+ * such an output and checks it, but does not transform it again. An event without a mark has an input, on which the
+ * read runs the schema. An output is its "own input" if the schema gives it back when it runs on that output's JSON.
+ */
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
@@ -216,7 +223,10 @@ export class EventSchema {
     else if (!isOwnInput && !this.#isEarlier) this.#check.assertKept(value, dataOfJson(inputJson))
   }
 
-  /** Throws ArgumentError if the schema would strip or mask a part of an event with a valid mark, which a read has accepted. */
+  /**
+   * Throws ArgumentError if the schema would drop or change a field of a copied event, as a schema does that masks
+   * secrets. The copy must have a valid mark, and a read must have accepted it.
+   */
   assertCopyable(copy: LogEvent): void {
     const mark = markOf(copy)!
     const earlier = this.#earlier?.[mark.version - 1]
@@ -335,7 +345,11 @@ export class EventSchema {
     return this.#check.described(old, runOf(this.#output), output, mayWarn)
   }
 
-  /** The metadata may be a copy on new data, or the payload an output that a program has edited. Nothing tells which. */
+  /**
+   * Reads an event whose version says that it has an output, but whose mark is not valid. The metadata may be a copy on
+   * new data, or the payload an output that a program has edited. Nothing tells which, so the schema must not change
+   * it.
+   */
   #unchanged(event: LogEvent, subject: string): unknown {
     const output = this.validate(event.data, subject)
     if (hasJson(output, event.data)) return output

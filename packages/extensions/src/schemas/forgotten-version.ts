@@ -26,11 +26,11 @@ export function refuseNewerFields(
   // A schema looks for the fields that it has, even in data that it refuses.
   const rest = withFields(json, lost, () => undefined)
   const namesOf = (schema: Validate): string[] => absentFields(rest, schema).map(({ name }) => name)
-  const own = new Set(namesOf(run))
+  const ofVersion1 = new Set(namesOf(run))
   const newer = new Set(
     later.flatMap((schema) => [...namesOf(schema), ...keptBy(schema, json, dropped)]),
   )
-  const field = lost.find(({ name }) => newer.has(name) && !own.has(name))
+  const field = lost.find(({ name }) => newer.has(name) && !ofVersion1.has(name))
   if (field !== undefined)
     throw new ArgumentError(`Version 1 of '${type}' would drop ${field.name}`)
 }
@@ -66,7 +66,10 @@ function keptBy(schema: Validate, json: string, fields: readonly Field[]): strin
   }
 }
 
-/** The same where version 1 has no schema. An upcast that converts a field knows it, unlike one that ignores its value. */
+/**
+ * Like `refuseNewerFields`, where version 1 has no schema. An upcast that converts a field knows it, unlike one that
+ * ignores its value.
+ */
 export function refuseReplacedFields(
   present: EventSchema,
   type: string,

@@ -1,4 +1,7 @@
-/** A schema may generate other defaults for a retry. So a key gets the fingerprint of the events as the program gave them. */
+/**
+ * Lets the log recognize the retry of an append with a key. A schema may generate other defaults for the retry. So the
+ * key gets the fingerprint of the events as the program gave them, before the schema ran.
+ */
 import type { AppendEntry, IdempotencyOptions, NewEvent, Payload } from '@goethe/core'
 import {
   appendOptionNames,

@@ -42,7 +42,7 @@ export class NewerEvents {
       `event ${event.sequence} of topic '${event.topic}' and similar ones to a newer worker. They wait without using ` +
       "attempts, and with 'orderBy' so do the events behind them. If no update is under way, deploy code that " +
       'declares this version'
-    // Each pause begins a new scope.
+    // `warn` gives a warning only once in each scope, so each repetition needs a new one.
     warn('GOETHE_NEWER_EVENT', message, { scope: {}, onWarning: this.#onWarning })
   }
 }

@@ -1,6 +1,10 @@
 /**
- * The rule for an event without an `output`: its schema checks its stored outputs too. So an append requires that the
- * schema gives its own output back, and a read lets no transform change a stored value.
+ * Checks the stored data of an event whose definition has no `output` schema. An append stores the output of the
+ * schema, and the same schema, which is made for inputs, must check that output on a read. So an append requires that
+ * the schema gives its own output back, and a read lets no transform change a stored value.
+ *
+ * The check runs the schema on the stored output, and compares the result with it. A `Fit` is what that yields: the
+ * differences, or the schema's issues.
  */
 import { ArgumentError } from '@goethe/core'
 import { warn } from '@goethe/core/internal'
@@ -43,13 +47,13 @@ const problems = {
 export class OutputCheck {
   readonly #type: string
   readonly #run: Run
-  readonly #outputMisfits: ShapeTest
+  readonly #shapeIssuesOf: ShapeTest
   readonly #declarationFor: (value: unknown) => string
 
   constructor(type: string, schema: StandardSchemaV1, form: Form) {
     this.#type = type
     this.#run = runOf(schema)
-    this.#outputMisfits = shapeTestOf(schema)
+    this.#shapeIssuesOf = shapeTestOf(schema)
     this.#declarationFor = (value) => declarationOf(type, schema, form, value)
   }
 
@@ -68,10 +72,13 @@ export class OutputCheck {
     const fit = this.#fitOf(old)
     if ('output' in fit) return this.#ofResult(old, fit, mayWarn)
     if (fit.issues.length === 0) throw this.#error(old, [{ message: 'the schema throws for it' }])
-    const misfits = fit.typed ? [] : this.#outputMisfits(old.value)
-    if (misfits.length > 0) {
+    const shapeIssues = fit.typed ? [] : this.#shapeIssuesOf(old.value)
+    if (shapeIssues.length > 0) {
       const named = new Set(fit.issues.map(nameOf))
-      throw this.#error(old, [...fit.issues, ...misfits.filter((one) => !named.has(nameOf(one)))])
+      throw this.#error(old, [
+        ...fit.issues,
+        ...shapeIssues.filter((one) => !named.has(nameOf(one))),
+      ])
     }
     const data = fit.typed ? this.#ofResult(old, fit.typed, mayWarn) : old.value
     // Any other output may always have broken the rule.
@@ -84,8 +91,8 @@ export class OutputCheck {
     // The check needs a copy, and an upcast may return what has none, such as an instance of a class.
     if (old.isUpcast && !isStorable(old.value)) return output
     const differences = differencesOf(old.value, output)
-    const known = knownLosses(run, old.value, differences)
-    if (known.length > 0) return this.#ofOtherMember(old, differences, known, mayWarn)
+    const dropped = droppedAfterReading(run, old.value, differences)
+    if (dropped.length > 0) return this.#ofOtherMember(old, differences, dropped, mayWarn)
     if (mayWarn && !old.isUpcast) this.#warnOfLosses(old, differences)
     return output
   }
@@ -94,8 +101,8 @@ export class OutputCheck {
     if (differences.length === 0) return old.value
     const data = this.#completed(old, output, differences)
     if (data === old.value) return data
-    const known = knownLosses(this.#run, old.value, differences)
-    if (known.length > 0) return this.#ofOtherMember(old, differences, known, mayWarn)
+    const dropped = droppedAfterReading(this.#run, old.value, differences)
+    if (dropped.length > 0) return this.#ofOtherMember(old, differences, dropped, mayWarn)
     if (!mayWarn) return data
     if (data === output) this.#warnOfLosses(old, differences)
     const again = this.#fitOf(old)
@@ -108,11 +115,11 @@ export class OutputCheck {
   #ofOtherMember(
     old: OldOutput,
     differences: readonly Difference[],
-    known: readonly Difference[],
+    dropped: readonly Difference[],
     mayWarn: boolean,
   ): unknown {
     if (differences.some(({ how }) => how !== 'lost')) throw this.#errorOf(old, differences)
-    if (mayWarn) this.#warn(old, 'does not match its schema in', known)
+    if (mayWarn) this.#warn(old, 'does not match its schema in', dropped)
     return old.value
   }
 
@@ -125,6 +132,10 @@ export class OutputCheck {
     }
   }
 
+  /**
+   * Returns the data for readers: usually the stored value with the fields that the schema adds. Throws SchemaError if
+   * the differences may come from a second transform or a renamed field.
+   */
   #completed(old: OldOutput, output: unknown, differences: readonly Difference[]): unknown {
     const has = (one: Difference['how']): boolean => differences.some(({ how }) => how === one)
     // No transform has changed this data yet, so the schema may convert it.
@@ -169,7 +180,11 @@ export class OutputCheck {
 }
 
 /** The fields that a schema reads, but leaves out. */
-function knownLosses(run: Run, value: unknown, differences: readonly Difference[]): Difference[] {
+function droppedAfterReading(
+  run: Run,
+  value: unknown,
+  differences: readonly Difference[],
+): Difference[] {
   return readAmong(
     run,
     value,

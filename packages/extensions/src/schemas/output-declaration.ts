@@ -1,6 +1,7 @@
 /**
- * Writes an `output` for an error message. It allows only the fields and types that the data has, so an append notices a
- * field that is added to the schema alone. It shows no values, and no keys of a record, which may be personal data.
+ * Writes the source text of an `output` schema, which an error message suggests to the programmer. It allows only the
+ * fields and types that the data has, so an append notices a field that is added to the schema alone. It shows no
+ * values, and no keys of a record, which may be personal data.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { watch } from './absent-fields.js'
@@ -54,7 +55,7 @@ const arktype: Notation = {
   whole: (text) => `type(${text})`,
 }
 
-/** These keep a message short, and end a circle. */
+/** These keep a message short, and end a cycle. */
 const depthMax = 8
 const membersMax = 100
 

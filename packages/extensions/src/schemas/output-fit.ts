@@ -1,4 +1,7 @@
-/** A Standard Schema checks only inputs. So the log gives it an output, and compares the result with that output. */
+/**
+ * Tests whether a schema accepts one of its outputs. A Standard Schema checks only inputs. So this gives it the output
+ * as an input, and compares the result with that output. A `Fit` has the differences, or else the schema's issues.
+ */
 import { dataOfJson, setFields, valueAt } from './data-fields.js'
 import { decodeOutput, encodeOutput } from './output-json.js'
 import { isPlain, isSameOutput, kindOf } from './same-output.js'
@@ -19,7 +22,7 @@ export interface Result {
   readonly differences: readonly Difference[]
 }
 
-/** `typed` is as in `Verdict`. */
+/** `typed` is the result that valibot gives in spite of issues, if the data only breaks rules such as a length. */
 export type Fit = Result | { readonly issues: readonly Issue[]; readonly typed?: Result }
 
 const emptyKinds = new Set(['undefined', 'null', 'NaN'])
@@ -75,7 +78,7 @@ function fitOfOrigins(
   return undefined
 }
 
-/** These undo `trim()`, the parsing of a date, and a default. */
+/** Inputs that a value may have come from. These undo `trim()`, the parsing of a date, and a default. */
 function originsOf(value: unknown): unknown[] {
   if (value === undefined) return []
   const { json, kinds } = encodeOutput(value)
@@ -126,7 +129,7 @@ export function copyOf(value: unknown): unknown {
   return decodeOutput(json, kinds)
 }
 
-/** The places in a value that the schema reads. It reads no field that it does not know. */
+/** Those of these fields that the schema reads. It reads no field that it does not know. */
 export function readAmong(run: Run, value: unknown, places: readonly Difference[]): Difference[] {
   if (places.length === 0) return []
   const root = { data: copyOf(value) }

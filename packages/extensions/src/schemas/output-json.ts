@@ -62,13 +62,13 @@ export function isStorable(value: unknown): boolean {
 /** Throws if the kinds do not fit the JSON. */
 export function decodeOutput(json: unknown, kinds: Kinds): unknown {
   if (kinds === null) return json
-  if (typeof kinds === 'string') return (leaves.get(kinds) ?? misfit)(json)
-  if (!isObject(json)) return misfit()
+  if (typeof kinds === 'string') return (leaves.get(kinds) ?? throwMismatch)(json)
+  if (!isObject(json)) return throwMismatch()
   if (!Array.isArray(kinds)) return decodeMembers(json, Object.entries(kinds))
   const [name, inner] = kinds as [string, Kinds]
   if (name === 'Map') return new Map(decodeOutput(json, inner) as [unknown, unknown][])
   if (name === 'Set') return new Set(decodeOutput(json, inner) as unknown[])
-  if (name !== 'each') return misfit()
+  if (name !== 'each') return throwMismatch()
   const keys = Object.keys(json).filter((key) => json[key] !== null)
   return decodeMembers(
     json,
@@ -146,7 +146,7 @@ function sharedKinds(members: readonly [key: string, kinds: Kinds][]): Kinds | u
 function decodeMembers(json: Record<string, unknown>, members: [string, Kinds][]): unknown {
   for (const [key, kinds] of members) {
     const isOwn = Object.hasOwn(json, key)
-    if (!isOwn && Array.isArray(json)) return misfit()
+    if (!isOwn && Array.isArray(json)) return throwMismatch()
     const value = decodeOutput(isOwn ? json[key] : undefined, kinds)
     const member = { value, enumerable: true, configurable: true, writable: true }
     Object.defineProperty(json, key, member)
@@ -155,9 +155,9 @@ function decodeMembers(json: Record<string, unknown>, members: [string, Kinds][]
 }
 
 function textOf(json: unknown): string {
-  return typeof json === 'string' ? json : misfit()
+  return typeof json === 'string' ? json : throwMismatch()
 }
 
-function misfit(): never {
+function throwMismatch(): never {
   throw new TypeError('The stored value types do not match the JSON')
 }

@@ -1,5 +1,6 @@
 /**
- * The note beside a mark tells what the schema of the append did with its own output. A copy may meet another schema,
+ * Writes and reads the "note" in an event's metadata. When an append stores the output of a schema, it runs the schema
+ * once more on that output, and the note tells what this second run did. A copy of the event may meet another schema,
  * which must change no other fields. Release 0.14 needs the note to convert an old output, and to notice new fields.
  */
 import type { LogEvent } from '@goethe/core'
@@ -28,6 +29,7 @@ const signs = {
 /** The run of a schema on the JSON of its own output. */
 export interface Trial extends Watched {
   readonly verdict: Verdict
+  /** True if the schema has given the same output again. */
   readonly isOwnInput: boolean
 }
 

@@ -1,4 +1,10 @@
-/** A relay copies an event with its metadata. Its data is an output already, so no transform may run on it again. */
+/**
+ * Guards the append of an event that was copied with its metadata, as by a relay between two logs. Its data is the
+ * output of a schema already, so no transform may run on it again.
+ *
+ * Two fields of the metadata help. The "mark" says that the payload is an output, and is valid if its checksum fits.
+ * The "note" lists the fields that the schema of the first append would change in a second run.
+ */
 import { ArgumentError, type LogEvent, type NewEvent } from '@goethe/core'
 import { absentFields } from './absent-fields.js'
 import { dataOfJson, setFields, valueAt } from './data-fields.js'
@@ -38,7 +44,7 @@ export function wasTransformed(copy: LogEvent): boolean {
   return copy.metadata?.['schemaVersion'] === outputVersion(markOf(copy)!.version)
 }
 
-/** For data that may be an input or an output. That matters if a second run changes it. */
+/** Wraps `formOf` for data that may be an input or an output. It refuses such data if a second run would change it. */
 export function withoutSecondTransform(formOf: FormOf, advice: string): FormOf {
   return (data) => {
     const form = formOf(data)
@@ -61,8 +67,9 @@ export function isChanged(before: unknown, after: unknown): boolean {
 }
 
 /**
- * A copy may come from another schema. So this one may change only what the schema of the first append would change too.
- * With `mayRefuse`, readers do not run this schema, so it need not accept a transformed output.
+ * Throws if this schema would drop or change a field of a copy, as one does that masks secrets. A copy may come from
+ * another schema. So this one may change only what the schema of the first append would change too. With `mayRefuse`,
+ * readers do not run this schema, so it need not accept a transformed output.
  */
 export function refuseUnmasked(copy: LogEvent, run: Run, value: unknown, mayRefuse: boolean): void {
   const first = fitOf(run, value)
@@ -77,8 +84,10 @@ export function refuseUnmasked(copy: LogEvent, run: Run, value: unknown, mayRefu
     // Without a note, a mask shows in that a second run keeps its result.
     const second = fitOf(run, first.output)
     if ('issues' in second) return
-    const restless = new Set(second.differences.map(nameOf))
-    masked = masked.filter((one) => (one.how === 'lost' ? !mayRefuse : !restless.has(nameOf(one))))
+    const changedAgain = new Set(second.differences.map(nameOf))
+    masked = masked.filter((one) =>
+      one.how === 'lost' ? !mayRefuse : !changedAgain.has(nameOf(one)),
+    )
   }
   const [field] = masked
   if (field === undefined) return

@@ -6,16 +6,16 @@ export function isSameOutput(one: unknown, other: unknown, seen = new Set<unknow
   if (typeof one === 'function') return typeof other === 'function'
   if (!isObject(one) || !isObject(other)) return false
   if (isDate(one) && isDate(other)) return Object.is(one.getTime(), other.getTime())
-  // A transform may return a circle.
+  // A transform may return a cycle.
   if (seen.has(one)) return true
-  const [own, others] = [contentOf(one), contentOf(other)]
-  if (!isObject(own) || !isObject(others)) return Object.is(own, others)
-  if (Array.isArray(own) !== Array.isArray(others)) return false
-  const keys = keysOf(own)
+  const [content, others] = [contentOf(one), contentOf(other)]
+  if (!isObject(content) || !isObject(others)) return Object.is(content, others)
+  if (Array.isArray(content) !== Array.isArray(others)) return false
+  const keys = keysOf(content)
   seen.add(one)
   const isSame =
     keys.length === keysOf(others).length &&
-    keys.every((key) => isSameOutput(own[key], others[key], seen))
+    keys.every((key) => isSameOutput(content[key], others[key], seen))
   seen.delete(one)
   return isSame
 }

@@ -13,7 +13,7 @@ import type { CheckedData } from './stored-form.js'
 const triedFieldsMax = 100
 
 /** A value that no field with a type accepts. */
-const stranger = { '\u0000': [null] }
+const invalidValue = { '\u0000': [null] }
 
 const refused = Symbol('refused')
 
@@ -38,9 +38,9 @@ function areInputs(data: CheckedData, added: readonly Field[], json: string): bo
     ({ name }) => !asked.has(name),
   )
   const isChecked = (field: Field): boolean => {
-    const probe = withFields(json, [field], () => stranger)
+    const probe = withFields(json, [field], () => invalidValue)
     const output = run(data, probe)
-    return output === refused || isSameOutput(stranger, valueAt(output, field.places[0]!.path))
+    return output === refused || isSameOutput(invalidValue, valueAt(output, field.places[0]!.path))
   }
   // A lenient field takes any value. But the schema looks for it, as it does for a field with a default.
   const isAsked = (field: Field): boolean => {

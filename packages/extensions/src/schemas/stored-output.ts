@@ -1,4 +1,9 @@
-/** By default, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
+/**
+ * By default, an append stores the output of the schema. Readers get it back, and no transform changes it again.
+ *
+ * Two fields of the metadata go with it. The "mark" says that the payload is an output, and which of its values are not
+ * JSON. The "note" tells what the schema does when it runs on that output again.
+ */
 import { ArgumentError } from '@goethe/core'
 import { watch } from './absent-fields.js'
 import { hasLongNumber } from './long-numbers.js'

@@ -1,4 +1,4 @@
-/** What a schema says of some data. */
+/** Runs a Standard Schema without throwing. A `Verdict` is its result: an output, or issues. */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { isPromise } from '@goethe/core/internal'
 

@@ -130,15 +130,19 @@ function checkedAppends(log: Appends, check: Check): Appends {
   return {
     async append(topic, events, options) {
       const checkedOne = checkIn(topic, options)
-      const [payloads, own] = [mapEvents(events, checkedOne), mapScheduled(options, checkedOne)]
-      if (own?.idempotencyKey === undefined) return log.append(topic, payloads, own)
+      const [payloads, checkedOptions] = [
+        mapEvents(events, checkedOne),
+        mapScheduled(options, checkedOne),
+      ]
+      if (checkedOptions?.idempotencyKey === undefined)
+        return log.append(topic, payloads, checkedOptions)
       const given = {
         topic,
         payloads: events,
         schedule: options!.schedule,
-        unschedule: own.unschedule,
+        unschedule: checkedOptions.unschedule,
       }
-      return log.append(topic, payloads, withGivenContent(own, [given]))
+      return log.append(topic, payloads, withGivenContent(checkedOptions, [given]))
     },
     schedule: async (topic, event, options) => log.schedule(topic, check(event, topic), options),
     async appendAll(entries, options) {
