@@ -1,3 +1,4 @@
+/** A message consumer of Emmett. Each of its processors has a subscription, which reads all topics of the log. */
 import {
   type AnyEvent,
   EmmettError,

@@ -40,9 +40,9 @@ export class EventSubscription {
       this.#reader = this.#source.read(from)
       for await (const events of this.#reader.batches()) {
         // Dead letters are copies of other events.
-        const own = events.filter((event) => originOf(event) === undefined)
+        const originals = events.filter((event) => originOf(event) === undefined)
         await this.#handle(
-          own.flatMap((event) => readEventOf(event, replaceRedacted, this.#takesAny) ?? []),
+          originals.flatMap((event) => readEventOf(event, replaceRedacted, this.#takesAny) ?? []),
           context,
         )
         if (!this.processor.isActive) return

@@ -1,3 +1,6 @@
+/**
+ * Converts events between Emmett and the log. An id is Emmett's global position, and a sequence its stream position.
+ */
 import {
   type Event,
   JSONParser,
@@ -64,23 +67,28 @@ export function readEventOf<EventType extends Event>(
   takesAny = false,
 ): GoetheReadEvent<EventType> | undefined {
   const { id, sequence, topic, type, metadata } = event
-  const place = [streamOf(topic), id, sequence] as const
+  const position = [streamOf(topic), id, sequence] as const
   if (replaceRedacted !== undefined && event.redacted !== undefined) {
-    const redacted: unknown = recorded({ type, data: undefined, metadata }, ...place)
+    const redacted: unknown = recorded({ type, data: undefined, metadata }, ...position)
     const other: PlainEvent | undefined = replaceRedacted(redacted as GoetheRedactedEvent)
-    return other && recorded({ ...other, metadata: { ...other.metadata, ...metadata } }, ...place)
+    return (
+      other && recorded({ ...other, metadata: { ...other.metadata, ...metadata } }, ...position)
+    )
   }
   if (type === undefined) return undefined
   try {
-    return recorded({ type, data: event.data, metadata }, ...place)
+    return recorded({ type, data: event.data, metadata }, ...position)
   } catch (error) {
     if (takesAny && error instanceof SyntaxError) {
       const { payload } = event
       const text = event.text()
-      return recorded({ type, data: text.includes('\ufffd') ? payload : text, metadata }, ...place)
+      return recorded(
+        { type, data: text.includes('\ufffd') ? payload : text, metadata },
+        ...position,
+      )
     }
     // Another program's payload need not be JSON. It fails only those that ask for its data.
-    const foreign = recorded<EventType>({ type, data: undefined, metadata }, ...place)
+    const foreign = recorded<EventType>({ type, data: undefined, metadata }, ...position)
     return Object.defineProperty(foreign, 'data', { enumerable: false, get: () => event.data })
   }
 }
@@ -102,7 +110,7 @@ function recorded<EventType extends Event>(
   id: bigint,
   sequence: number,
 ): GoetheReadEvent<EventType> {
-  const own: GoetheReadEventMetadata = {
+  const added: GoetheReadEventMetadata = {
     messageId: String(id),
     streamName,
     streamPosition: BigInt(sequence),
@@ -113,6 +121,6 @@ function recorded<EventType extends Event>(
     type,
     data,
     kind: 'Event',
-    metadata: { ...metadata, ...own },
+    metadata: { ...metadata, ...added },
   } as unknown as GoetheReadEvent<EventType>
 }

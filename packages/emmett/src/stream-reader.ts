@@ -1,3 +1,8 @@
+/**
+ * Reads one stream of Emmett, which is a topic, and folds it into a state. A trim or a deletion may overtake the read:
+ * it removes events while the read is in flight. The state and the version would then not belong together, so such a
+ * read is repeated.
+ */
 import { type Event, type ReadStreamOptions, upcastRecordedMessage } from '@event-driven-io/emmett'
 import {
   type Consistency,
@@ -63,7 +68,7 @@ export class StreamReader {
     let before: StreamState | undefined
     for (let overtaken = 0; ;) {
       let state = initialState()
-      let isTorn = false
+      let hadGap = false
       const { firstSequence, last, isWhole, hasExpired } = await this.#readEvents(
         streamName,
         options,
@@ -73,14 +78,14 @@ export class StreamReader {
           },
           reset() {
             state = initialState()
-            isTorn = true
+            hadGap = true
           },
         },
       )
       let stream: StreamState
       if (last !== undefined) {
         before = undefined
-        if (isTorn || !(isWhole || (await this.#stillHas(streamName, last.id)))) {
+        if (hadGap || !(isWhole || (await this.#stillHas(streamName, last.id)))) {
           if (await this.#mustRepeat(streamName, stateAt(last), ++overtaken)) continue
         }
         stream = stateAt(last)
@@ -104,7 +109,10 @@ export class StreamReader {
     }
   }
 
-  /** Steady trims overtake each read. Unlike a deletion, they leave the stream its version. */
+  /**
+   * Whether to repeat an overtaken read. Steady trims overtake each read, so the repetitions are limited, unless the
+   * stream's version has gone down. Only a deletion does that.
+   */
   async #mustRepeat(streamName: string, seen: StreamState, overtaken: number): Promise<boolean> {
     return overtaken < overtakenReadsMax || (await this.current(streamName)).version < seen.version
   }
@@ -133,7 +141,7 @@ export class StreamReader {
       if (stored.sequence > to) break
       // The stream was deleted and has begun again.
       if (last !== undefined && stored.sequence <= last.sequence) break
-      // A trim has overtaken the read. The events before the gap and those behind it make no state together.
+      // A trim has overtaken the read. The events before the gap and those after it make no state together.
       if (
         last !== undefined &&
         stored.sequence > last.sequence + 1 &&
