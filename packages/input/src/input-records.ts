@@ -110,7 +110,7 @@ export async function* recordsOf(
   } else {
     const { all, format: found, note } = await recognizeText(text, input)
     if (note !== undefined && format !== 'events') await onNote(note)
-    const lines = lineRecordsOf(all, textOptions, withoutMark)
+    const lines = lineRecordsOf(all, textOptions, withoutByteOrderMark)
     if (found === 'json') yield* jsonRecordsOf(all, textOptions)
     else if (needsJson || format === 'events') yield* lines
     else yield* withoutBrokenJson(withoutFragments(lines), textOptions)
@@ -134,8 +134,9 @@ export function checkInputOptions(options: InputOptions): void {
   if (options.arrayField === '') refuse('--array-field must be the name or the path of a field')
   if (options.allowMissingArray && options.arrayField === undefined)
     refuse('--allow-missing-array needs --array-field')
-  const rival = options.arrayField === undefined ? undefined : optionWithoutJson(options)
-  if (rival !== undefined) refuse(`--array-field works only with JSON, not with ${rival}`)
+  const conflicting = options.arrayField === undefined ? undefined : optionWithoutJson(options)
+  if (conflicting !== undefined)
+    refuse(`--array-field works only with JSON, not with ${conflicting}`)
   if (options.encoding === bytesEncoding && (format === 'json' || isTable(format, options))) {
     refuse(
       '--encoding bytes works only with lines, because tables and JSON documents are text. Pass their encoding, such as --encoding windows-1252',
@@ -185,7 +186,7 @@ async function* lineRecordsOf(
 }
 
 /** `cat` leaves a byte order mark between files. */
-function withoutMark(line: Uint8Array): Uint8Array {
+function withoutByteOrderMark(line: Uint8Array): Uint8Array {
   return line[0] === 0xef && line[1] === 0xbb && line[2] === 0xbf ? line.subarray(3) : line
 }
 

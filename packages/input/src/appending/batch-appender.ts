@@ -8,7 +8,7 @@
 import { type AppendConditions, type EventLogApi, type Receipt, isGoetheError } from '@goethe/core'
 import type { InputEvent } from '../events/new-event.js'
 import { type BatchRow, entriesOf, expectingRowsOf } from './batch.js'
-import { hasRivalImport } from './rival-import.js'
+import { hasConcurrentImport } from './concurrent-import.js'
 import { type RefusedRowError, isRowRefusal, refusalOf } from './row-refusal.js'
 
 /** The largest number of events and bytes in a batch. A single event may be larger. */
@@ -74,8 +74,9 @@ export class BatchAppender {
   }
 
   /**
-   * Adds an event to the current batch. Returns a promise if the batch is full, or if an append has failed. `sequence`
-   * is the one that the topic should have before the event. With it, a second run of the same stream stops this one.
+   * Adds an event to the current batch. Returns a promise if the batch is full, or if an append has failed. `place`
+   * says for messages where the event is in the input. `sequence` is the one that the topic should have before the
+   * event. With it, a concurrent import of the same stream stops this one.
    */
   add(event: InputEvent, place: string, sequence?: number): Promise<void> | undefined {
     if (this.#failure !== undefined) return Promise.reject(this.#failure.error as Error)
@@ -93,7 +94,7 @@ export class BatchAppender {
   /** Sends the collected events without waiting for more. */
   flush(): void {
     this.#isDue = true
-    if (this.#inFlight === undefined) this.#sendGathered()
+    if (this.#inFlight === undefined) this.#sendCollected()
   }
 
   /** Sends the remaining events, and waits until all are stored. Rejects with the first error. */
@@ -109,7 +110,7 @@ export class BatchAppender {
     while (this.#inFlight !== undefined) await this.#inFlight
   }
 
-  #sendGathered(): void {
+  #sendCollected(): void {
     this.#isDue = false
     if (this.#failure !== undefined || this.#rows.length === 0) return
     const rows = this.#rows
@@ -119,7 +120,7 @@ export class BatchAppender {
       .catch((error: unknown) => void (this.#failure ??= { error }))
       .finally(() => {
         this.#inFlight = undefined
-        if (this.#isDue) this.#sendGathered()
+        if (this.#isDue) this.#sendCollected()
       })
   }
 
@@ -152,7 +153,7 @@ export class BatchAppender {
         return this.#append(rows)
       }
       const mayShare = expecting.length > 0 && isGoetheError(error, 'GOETHE_CONFLICT')
-      if (!mayShare || this.#sharesTopics || (await hasRivalImport(this.#log, expecting)))
+      if (!mayShare || this.#sharesTopics || (await hasConcurrentImport(this.#log, expecting)))
         throw error
       this.#sharesTopics = true
       return this.#append(rows)

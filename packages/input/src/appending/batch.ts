@@ -5,6 +5,7 @@ import { type InputEvent, eventToAppend } from '../events/new-event.js'
 
 export interface BatchRow {
   readonly event: InputEvent
+  /** Where the row is in the input, for messages: `Line 3 of events.ndjson`. */
   readonly place: string
   /** The sequence that the topic should have before the event. */
   readonly sequence: number | undefined

@@ -1,4 +1,7 @@
-/** A log refuses a whole batch for one row that its schema does not accept, or whose key it has with other content. */
+/**
+ * The errors for a row that the log refuses. A log refuses a whole batch for one row that its schema does not accept,
+ * or whose key it has with other content.
+ */
 import { ArgumentError, isGoetheError } from '@goethe/core'
 import { InputError } from '../input-error.js'
 import type { BatchRow } from './batch.js'

@@ -1,4 +1,9 @@
-/** Decides from the options of a command how the records of its input become events. */
+/**
+ * Decides from the options of a command how the records of its input become events. A record is a line, a JSON value or
+ * a row of a table. A note is a hint for the user that does not stop the command.
+ *
+ * When the clocks go back, an hour of local time occurs twice. The first and the second time are its two "passes".
+ */
 import type { EventAttributes } from '@goethe/core/internal'
 import {
   type AttributeFieldOptions,
@@ -151,7 +156,10 @@ export class EventParser {
     return this.#times.repeatedHour?.order
   }
 
-  /** Takes each bad row, with its record if it has one, because it still counts for the passes of the repeated hour. */
+  /**
+   * Call this for each bad row that is left out, with its record if it has one. Its time still counts when the order of
+   * the rows decides to which pass of the repeated hour they belong.
+   */
   passOver(record?: InputRecord): void {
     const hour = this.#times.repeatedHour
     if (hour?.order === undefined) return

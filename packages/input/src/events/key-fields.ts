@@ -14,7 +14,7 @@ const roundedNumber = /^\d[.,]\d+E\+\d+$/
 /**
  * The key of one field is its text, so a program can append with the same key. Several fields make a JSON array, because
  * `a` with `b,c` must differ from `a,b` with `c`. A text that the log would refuse as a key becomes its hash.
- * `isLater` adds a part, for a written time that the first pass of the repeated hour has too.
+ * `isLater` adds an element for a local time that occurs for the second time, because the clocks have gone back.
  */
 export function keyOf(
   json: JsonObject,

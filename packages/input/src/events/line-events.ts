@@ -1,3 +1,7 @@
+/**
+ * Makes an event of a record of the input, which is a line, a JSON value or a row of a table. Options name the fields
+ * that hold its topic, time, key, payload, type, tags and metadata.
+ */
 import { escapeTopic } from '@goethe/core'
 import type { EventAttributes } from '@goethe/core/internal'
 import { compactJson } from '@goethe/protocol/text'
@@ -66,10 +70,10 @@ export function recordParser(format: RecordFormat): RecordParser {
   const hasTimeInKey =
     keyFields?.some((field) => field === timeField) ||
     (timeFields?.every((field) => keyFields?.includes(field)) ?? false)
-  const ownKeyOf = (json: JsonObject, record: InputRecord, ownTopic: string): string => {
+  const eventKeyOf = (json: JsonObject, record: InputRecord, eventTopic: string): string => {
     const hour = times.repeatedHour
     const key = keyOf(json, keyFields!, record, hasTimeInKey && hour?.lastPass === 'later')
-    hour?.checkKey(ownTopic, key, record.place)
+    hour?.checkKey(eventTopic, key, record.place)
     return key
   }
   return (record) => {
@@ -87,20 +91,25 @@ export function recordParser(format: RecordFormat): RecordParser {
     // The topic, the time, the key and the tags come from the text as it is written.
     const withNumbers = (written: JsonObject): JsonObject =>
       numbers?.inFields(written, record) ?? written
-    let own = fields?.attributesOf(json, record, attributes?.type)
+    let fromFields = fields?.attributesOf(json, record, attributes?.type)
     if (fields !== undefined && numbers !== undefined)
-      own = { ...fields.attributesOf(withNumbers(json), record, attributes?.type), tags: own?.tags }
-    const ownTopic =
+      fromFields = {
+        ...fields.attributesOf(withNumbers(json), record, attributes?.type),
+        tags: fromFields?.tags,
+      }
+    const eventTopic =
       topicField === undefined ? topic! : topicOf(json, topicField, topic, record, topicOfText)
     return {
-      topic: ownTopic,
+      topic: eventTopic,
       payload:
         dataField === undefined
           ? (numbers?.inPayload(parsed, record) ?? payload)
           : Buffer.from(dataOf(withNumbers(data), dataField, record, format)),
-      attributes: own === undefined ? attributes : joinedAttributes(own, attributes, place),
-      time: timeField === undefined ? undefined : timeOf(json, timeField, times, record, ownTopic),
-      key: keyFields && ownKeyOf(json, record, ownTopic),
+      attributes:
+        fromFields === undefined ? attributes : joinedAttributes(fromFields, attributes, place),
+      time:
+        timeField === undefined ? undefined : timeOf(json, timeField, times, record, eventTopic),
+      key: keyFields && eventKeyOf(json, record, eventTopic),
     }
   }
 }
@@ -164,8 +173,9 @@ function timeOf(
   record: InputRecord,
   topic: string,
 ): bigint {
-  const own = fieldOf(json, field)
-  const found = own === undefined && field.includes(',') ? joinedFields(json, field, record) : own
+  const single = fieldOf(json, field)
+  const found =
+    single === undefined && field.includes(',') ? joinedFields(json, field, record) : single
   const time = times.of(found, topic, record.place)
   if ('value' in time) return time.value
   const fault = `no time: its field '${field}' is ${describeField(found)}, but should be ${time.expected}`

@@ -10,7 +10,7 @@ interface NumberedColumn {
   readonly stem: string
   readonly isFirst: boolean
   /** The columns with which the option's path may begin. If a table has one, the path means that column. */
-  readonly rivals: readonly string[]
+  readonly pathPrefixes: readonly string[]
 }
 
 export class NumberedColumns {
@@ -21,8 +21,8 @@ export class NumberedColumns {
     const all = paths.flatMap((path) => {
       const [, name, stem, number] = /^((.+?)_([1-9]\d*))(?:\.|$)/.exec(path) ?? []
       if (name === undefined) return []
-      const rivals = path.split('.').map((_, at, parts) => parts.slice(0, at + 1).join('.'))
-      return [{ name, stem: stem!, isFirst: number === '1', rivals }]
+      const pathPrefixes = path.split('.').map((_, at, parts) => parts.slice(0, at + 1).join('.'))
+      return [{ name, stem: stem!, isFirst: number === '1', pathPrefixes }]
     })
     // Without `Labels_1`, nothing shows that the user expects repeats, so a missing `Labels_2` stays an error.
     this.#columns = all.filter(({ stem }) => all.some((one) => one.isFirst && one.stem === stem))
@@ -34,8 +34,8 @@ export class NumberedColumns {
     const { value, repeatedColumns } = row
     const has = (name: string): boolean => Object.hasOwn(value, name)
     const missing = this.#columns.filter(
-      ({ stem, rivals }) =>
-        !rivals.some(has) &&
+      ({ stem, pathPrefixes }) =>
+        !pathPrefixes.some(has) &&
         (has(stem) ? !has(`${stem}_1`) : repeatedColumns?.hasPlainNumbers(stem)),
     )
     if (missing.length === 0) return row

@@ -1,4 +1,8 @@
-/** Compares the rows of an input with the events of a log. Times count to the millisecond, as the log keeps them. */
+/**
+ * Compares the rows of an input with the events of a log. Times count to the millisecond, as the log keeps them.
+ *
+ * A server with schemas stores the output of a schema instead of the row itself, and says so in the event's metadata.
+ */
 import { hash } from 'node:crypto'
 import { msOfTime } from '@goethe/core/internal'
 import { textOf } from '@goethe/protocol/text'
@@ -53,7 +57,7 @@ function hasSameAttributes(row: Content, event: Content): boolean {
     // A schema adds the tags that it declares.
     (isSchemaOutput(event) || tags.length === stored.length) &&
     tags.every((tag) => stored.includes(tag)) &&
-    isSameValue(ownMetadataOf(row), ownMetadataOf(event))
+    isSameValue(userMetadataOf(row), userMetadataOf(event))
   )
 }
 
@@ -68,7 +72,7 @@ export function roughDigestOf(timeMs: number, content: Content, withTags: boolea
   const text = textOf(payload)
   if (text === undefined) return digestOf(timeMs, content)
   const labels = JSON.stringify([attributes?.type, withTags && (attributes?.tags.toSorted() ?? [])])
-  const outline = labels + outlineOf([valueOf(text), ownMetadataOf(content)])
+  const outline = labels + outlineOf([valueOf(text), userMetadataOf(content)])
   return digestOf(timeMs, { payload: Buffer.from(outline) })
 }
 
@@ -85,7 +89,7 @@ export function digestOfKeyed({ payload, attributes }: Content): number {
 }
 
 /** Leaves out the fields that schemas write. */
-function ownMetadataOf({ attributes }: Content): unknown {
+function userMetadataOf({ attributes }: Content): unknown {
   const members = Object.entries(attributes?.metadata ?? {})
   const own = members.filter(([name]) => !/^schema(output|fields|Version)$/.test(name))
   return valueOf(JSON.stringify(Object.fromEntries(own)))

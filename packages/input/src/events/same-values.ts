@@ -75,7 +75,7 @@ export function contradicts(given: unknown, stored: unknown): boolean {
 
 const dateJson = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/
 
-/** The same values have the same outline, and most others do not. */
+/** A normalized text to hash. The same values have the same outline, and most others do not. */
 export function outlineOf(value: unknown): string {
   if (isEmpty(value)) return ''
   const [number] = numbersOf(value)

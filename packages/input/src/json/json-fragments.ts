@@ -1,4 +1,4 @@
-/** Keeps the lines of a JSON document from becoming events because a remark hid its beginning. */
+/** Keeps the lines of a JSON document from becoming events because a comment or a Markdown fence hid its beginning. */
 import { InputError } from '../input-error.js'
 import { linesAdvice } from '../input-format.js'
 import { missingBracketsOf, opensJsonLines } from './recognized-text.js'

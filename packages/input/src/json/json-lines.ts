@@ -28,11 +28,11 @@ export async function* withoutBrokenJson(
   { name, onNote, onBadRow }: JsonLinesOptions,
 ): AsyncGenerator<InputRecord[]> {
   const check = new LineCheck(hasJsonName(name))
-  let isTold = false
+  let hasWarned = false
   const good: InputRecord[] = []
-  const passOn = async function* (): AsyncGenerator<InputRecord[]> {
-    if (!isTold && check.stray !== undefined) {
-      isTold = true
+  const flush = async function* (): AsyncGenerator<InputRecord[]> {
+    if (!hasWarned && check.stray !== undefined) {
+      hasWarned = true
       await onNote(
         `${check.stray}. Such lines are stored as text, unless --comment names their prefix`,
       )
@@ -45,7 +45,7 @@ export async function* withoutBrokenJson(
         good.push(record)
         continue
       }
-      yield* passOn()
+      yield* flush()
       const remark = possibleRemarkOf(String(record.payload))
       const error = new InputError(
         `${record.place} is ${remark ? `${remark}, not` : 'not valid'} JSON`,
@@ -57,13 +57,14 @@ export async function* withoutBrokenJson(
       if (onBadRow === undefined) throw error
       onBadRow(error, record)
     }
-    yield* passOn()
+    yield* flush()
   }
 }
 
 class LineCheck {
   /** Describes the first accepted line that a reader may take for JSON. */
   stray: string | undefined
+  /** What the lines so far have shown. After 'json and text' meets a broken line of JSON, it refuses text too. */
   #kind: 'unknown' | 'text' | 'json and text' | 'json'
   /** The place of a comment or fence above the first line of data. In plain text, it is a line like the others. */
   #remark: string | undefined

@@ -80,9 +80,9 @@ interface Container {
   count: number
 }
 
-/** A name, an event or another value that the reader does not enter. */
+/** A name, an event or another value that the reader collects or skips as a whole. */
 interface Token {
-  /** A `null` stands where the path leads, and may also be a misspelt one. */
+  /** The role `null` is for a value on the path that begins with `n`. It is null, unless it is misspelt. */
   role: 'name' | 'event' | 'null' | 'other'
   readonly line: number
   /** Undefined for a number, true, false or null, which only the next byte ends. */
@@ -136,7 +136,7 @@ class JsonReader {
       const byte = chunk[at]!
       if (byte === lineFeed) this.#line++
       if (!spaces.has(byte)) {
-        this.#between(String.fromCharCode(byte))
+        this.#readSyntax(String.fromCharCode(byte))
         this.#dataLine = this.#line
       }
       if (this.#token === undefined) at++
@@ -150,7 +150,7 @@ class JsonReader {
   }
 
   /** Takes a character outside of tokens. */
-  #between(character: string): void {
+  #readSyntax(character: string): void {
     const container = this.#open.at(-1)
     if (container === undefined) {
       if (character === '[') return this.#enter('documents', character)
@@ -213,10 +213,10 @@ class JsonReader {
       document.hasArray = true
       return this.#enter('events', character)
     }
-    const leadsOn = wanted.startsWith(`${path}.`)
-    if (leadsOn && '{['.includes(character)) return this.#enter('path', character, `${path}.`)
+    const isOnPath = wanted.startsWith(`${path}.`)
+    if (isOnPath && '{['.includes(character)) return this.#enter('path', character, `${path}.`)
     if (document.fields.length < listedFieldsMax) document.fields.push(path.slice(0, 60))
-    if (leadsOn || path === wanted) {
+    if (isOnPath || path === wanted) {
       if (character === 'n') {
         document.nullPath = path
         return this.#beginToken('null', character)

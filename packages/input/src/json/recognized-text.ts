@@ -1,4 +1,7 @@
-/** Tells JSON documents from lines by the beginning of a text. */
+/**
+ * Tells JSON documents from lines by the beginning of a text. It looks past "remarks", which are comments and the
+ * fences of Markdown.
+ */
 import { elementsOfJson } from '@goethe/protocol/text'
 import { isReadableJson, isTooDeep } from './json-depth.js'
 import { lineBytesMax } from '../records/text-options.js'
@@ -29,18 +32,18 @@ export async function recognizeText(
 ): Promise<RecognizedText> {
   const isPipe = sizeBytes === undefined
   const remarks = new LeadingRemarks()
-  let known: 'lines' | 'json' | undefined
+  let detected: 'lines' | 'json' | undefined
   const looked = await lookAhead(text, (start) => {
-    if (remarks.skip(start)) known = formatOfStart(start.subarray(remarks.bytes), isPipe)
-    else if (!mayWait(remarks, start, isPipe)) known = 'lines'
-    return known !== undefined
+    if (remarks.skip(start)) detected = formatOfStart(start.subarray(remarks.bytes), isPipe)
+    else if (!mayWait(remarks, start, isPipe)) detected = 'lines'
+    return detected !== undefined
   })
   const data = looked.start.subarray(remarks.bytes)
-  if (known === 'lines' && obviousDelimiterOf(data) !== undefined) {
+  if (detected === 'lines' && obviousDelimiterOf(data) !== undefined) {
     const note = `${name} looks like a table, but each line becomes an event. To read rows, use --format csv`
-    return { ...looked, format: known, note }
+    return { ...looked, format: detected, note }
   }
-  if (known !== undefined) return { ...looked, format: known, note: undefined }
+  if (detected !== undefined) return { ...looked, format: detected, note: undefined }
   // The text ended, and nothing after its first line shows that it consists of lines.
   const whole = withoutRemarks(data)
   if (isJsonOfOldMacs(whole)) return { ...looked, format: 'json', note: undefined }

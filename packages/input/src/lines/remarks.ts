@@ -1,4 +1,4 @@
-/** Recognises lines that people and chat programs put around data. */
+/** Recognises "remarks": the comments and Markdown fences that people and chat programs put around data. */
 import { InputError } from '../input-error.js'
 import { shellWord } from '../shell-word.js'
 

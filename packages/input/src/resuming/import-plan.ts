@@ -68,8 +68,8 @@ export class ImportPlan {
     for (const imported of this.#imported) await imported.end()
   }
 
-  async #compare(event: InputEvent, place: string, known?: TopicProgress): Promise<Expected> {
-    const topic = known ?? (await this.#begin(event))
+  async #compare(event: InputEvent, place: string, begun?: TopicProgress): Promise<Expected> {
+    const topic = begun ?? (await this.#begin(event))
     if (await topic.has?.(event, place)) {
       this.skipped++
       // The earlier run has had this note.

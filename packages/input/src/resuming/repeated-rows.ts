@@ -1,4 +1,4 @@
-/** Keeps an import without options from doubling the rows of an earlier one. */
+/** Keeps an import without --resume and --add from doubling the rows of an earlier one. */
 import type { EventLogApi, LogEvent, TopicDescription } from '@goethe/core'
 import type { ComparisonOptions } from './imported-events.js'
 import { InputError } from '../input-error.js'

@@ -1,4 +1,7 @@
-/** Finds the events that may be a row in other bytes, as after --number-field or a schema. */
+/**
+ * Finds the events that may be a row of the input in other bytes, because --number-field or a server's schema has
+ * rewritten it. A row "takes" its event, which removes that event from the index, so that each one stands for one row.
+ */
 import type { EventLogApi, LogEvent } from '@goethe/core'
 import type { InputEvent } from '../events/new-event.js'
 import { isSchemaOutput, roughDigestOf } from '../events/row-content.js'
@@ -12,7 +15,7 @@ type EventTest = (event: LogEvent) => boolean
 
 export class RewrittenRows {
   readonly #log: EventLogApi
-  /** The events by their rough digests. */
+  /** The events by a hash of their values, which ignores how those are written. */
   readonly #byValues: Index<number> = new Map()
   /** The outputs of schemas by their times and types. */
   readonly #outputs: Index<string> = new Map()

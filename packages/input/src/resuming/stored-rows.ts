@@ -2,7 +2,8 @@
  * Finds the rows of an input among the events of a topic, by their time and content. So neither the order of the input
  * nor other events in the topic matter. Each event stands for one row, because an input may have equal rows.
  *
- * It reads only the periods in which the input has rows, each once, and keeps a digest of each event until a row takes it.
+ * It divides the topic into periods of time, and reads only those in which the input has rows. It keeps a digest of
+ * each event until a row "takes" it, which means that the event stands for that row. Until then, the event is "free".
  */
 import type { EventLogApi, LogEvent, ReadOptions, TopicDescription } from '@goethe/core'
 import { earliestTimeMs, futureTimeMsMax } from '@goethe/core/internal'
@@ -73,14 +74,15 @@ export class StoredRows {
   }
 
   /**
-   * For such a row, returns a free event that cannot be told from it. If other rows have taken all those events, it throws,
-   * because any of the rows may be the new one. But the events after `ownAfterId` come from this input, in its order.
+   * For a row that `take` has not found, returns a free event that cannot be told from it. If other rows have taken all
+   * those events, it throws, because any of the rows may be the new one. That doubt does not apply to the events after
+   * `sameInputAfterId`, which come from this input, in its order.
    */
   async takeLookalike(
     row: InputEvent,
     timeMs: number,
     place: string,
-    ownAfterId?: bigint,
+    sameInputAfterId?: bigint,
   ): Promise<number | undefined> {
     const same = await this.takeSameValues(row, timeMs)
     if (same !== undefined) return same
@@ -91,9 +93,9 @@ export class StoredRows {
       rewritten!.addDoubtful(row, timeMs, free)
       return free
     }
-    const isRival = (event: LogEvent): boolean =>
-      (ownAfterId === undefined || event.id <= ownAfterId) && isLike(event)
-    const taken = await rewritten?.takeDoubtful(row, timeMs, isRival)
+    const mayBeThisRow = (event: LogEvent): boolean =>
+      (sameInputAfterId === undefined || event.id <= sameInputAfterId) && isLike(event)
+    const taken = await rewritten?.takeDoubtful(row, timeMs, mayBeThisRow)
     if (taken !== undefined) throw surplusError(row, place, taken.sequence)
     return undefined
   }

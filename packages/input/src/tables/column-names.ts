@@ -48,9 +48,9 @@ function numbered(written: readonly string[], place: string): ColumnNames {
       seen.add(name)
       return name
     }
-    const own = choices.getOrInsertComputed(name, () => [freeName(name, 1)])
-    own.push(freeName(name, own.length + 1))
-    return own.at(-1)!
+    const repeats = choices.getOrInsertComputed(name, () => [freeName(name, 1)])
+    repeats.push(freeName(name, repeats.length + 1))
+    return repeats.at(-1)!
   })
   return { names, repeated: choices.size === 0 ? undefined : new RepeatedColumns(choices, place) }
 }

@@ -1,6 +1,9 @@
 /**
- * Detects the delimiter of a table. It reads the sample with each of them, and takes the one that first gives two rows of
- * the same width. With a comma in values such as 1,50 as the delimiter, the header would be a title, so that pair comes later.
+ * Detects the delimiter of a table. It splits a sample with each candidate, and takes the one that first gives two rows
+ * of the same width. A comma in values such as 1,50 also gives such a pair of rows. But with that comma as the
+ * delimiter the header would be a title, so its pair comes later, and it loses.
+ *
+ * A title is a line above the header with a value only in its first cell. A remark is a comment or a Markdown fence.
  */
 import { beginsWithLabels, isUnderline } from './label-row.js'
 import { type TableWidth, hasSeveralValues, whyNoHeader } from './table-header.js'
@@ -42,8 +45,9 @@ interface Reading {
   readonly firstAt: number
   /** Where the first row is that fits an earlier one of several values, if most rows do. */
   readonly pairAt: number | undefined
-  /** How many more rows fit than do not. */
-  readonly lead: number
+  /** How many more rows fit the width of the table than do not. */
+  readonly score: number
+  /** Whether the delimiter splits any row. */
   readonly splits: boolean
 }
 
@@ -65,14 +69,14 @@ export function shapeOfTable(
     .map((one) => readingOf(sample, one, options))
   const [best, next] = readings
     .filter(({ firstAt }) => firstAt !== -1)
-    .sort((one, other) => rankOf(one) - rankOf(other) || other.lead - one.lead)
+    .sort((one, other) => rankOf(one) - rankOf(other) || other.score - one.score)
   if (best === undefined) {
     // With a delimiter that splits a later line or a comment, the reader of the rows names that line.
     const splitting = readings.find(({ data }) => data.some((cells) => cells.length > 1))
     return (splitting ?? readings.find(({ splits }) => splits) ?? readings[0]!).shape
   }
   if (isSingleColumn(best)) return { ...best.shape, columns: 1, usedColumns: 1, isSpaced: false }
-  const isTie = next !== undefined && rankOf(next) === rankOf(best) && next.lead === best.lead
+  const isTie = next !== undefined && rankOf(next) === rankOf(best) && next.score === best.score
   return isTie ? undefined : best.shape
 }
 
@@ -86,7 +90,7 @@ export function obviousDelimiterOf(start: Uint8Array): string | undefined {
     if (names.length === 1 || !names.every(isName)) return false
     const rows = completeRowsOf(sample, [delimiter]).filter(isFilled)
     return (
-      leadOf(
+      scoreOf(
         rows.map(({ record }) => record),
         names,
       ) > 0
@@ -122,19 +126,19 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
     return readingOf(sample, delimiter, { ...options, isSpaced: true })
   // A header that begins like a comment is not among the data. With spaces, it is more likely a sentence.
   const above = header === undefined || isSpaced || data.includes(header.record) ? 0 : 1
-  const leadBelow = (cells: Cells): number => leadOf(data.slice(data.indexOf(cells) + 1), cells)
-  const ownLead = above + leadBelow(model)
+  const scoreBelow = (cells: Cells): number => scoreOf(data.slice(data.indexOf(cells) + 1), cells)
+  const modelScore = above + scoreBelow(model)
   // Details such as `Account;Giro` above a table look like a small table of their own.
   const later = top.slice(pairAt + 1).find((cells) => {
     if (pairAt === -1 || hasNoTitles || !hasOnlyNames(cells)) return false
     if (options.allowShortRows && cells.length < model.length) return false
-    if (!fits(cells, model)) return leadBelow(cells) > Math.max(ownLead, 1)
+    if (!fits(cells, model)) return scoreBelow(cells) > Math.max(modelScore, 1)
     // A spreadsheet fills the details up with empty cells.
     const at = data.indexOf(cells)
     const isFull = (row: Cells): boolean => !isBlank(row.at(-1)!)
     return !data.slice(0, at).some(isFull) && data.slice(at, at + 3).filter(isFull).length === 3
   })
-  const lead = later === undefined ? ownLead : data.indexOf(later) + leadBelow(later)
+  const score = later === undefined ? modelScore : data.indexOf(later) + scoreBelow(later)
   const lineEnd = lineEndOf(all)
   const linesAboveTable =
     later &&
@@ -152,8 +156,8 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
     shape: { linesAboveTable, labels, ...syntax, ...width },
     data,
     firstAt,
-    pairAt: pairAt === -1 || lead <= -footerLinesMax ? undefined : isPadded ? firstAt : pairAt,
-    lead,
+    pairAt: pairAt === -1 || score <= -footerLinesMax ? undefined : isPadded ? firstAt : pairAt,
+    score,
     splits: rows.some(({ record }) => record.length > 1),
   }
 }
@@ -181,7 +185,9 @@ function rankOf({ pairAt, firstAt }: Reading): number {
 
 /** The values of one column would be titles above the first of them that contains a delimiter. */
 function isSingleColumn({ data, firstAt, pairAt }: Reading): boolean {
-  return firstAt > 0 && pairAt === undefined && data[0]!.length === 1 && leadOf(data, data[0]!) >= 0
+  return (
+    firstAt > 0 && pairAt === undefined && data[0]!.length === 1 && scoreOf(data, data[0]!) >= 0
+  )
 }
 
 /** A row may end with a delimiter. */
@@ -189,8 +195,8 @@ function fits(cells: Cells, header: Cells): boolean {
   return cells.length >= header.length && cells.slice(header.length).every(isBlank)
 }
 
-function leadOf(rows: readonly Cells[], header: Cells): number {
-  return rows.reduce((lead, cells) => lead + (fits(cells, header) ? 1 : -1), 0)
+function scoreOf(rows: readonly Cells[], header: Cells): number {
+  return rows.reduce((score, cells) => score + (fits(cells, header) ? 1 : -1), 0)
 }
 
 /** Whether a space follows each delimiter, as in `name, city`. */

@@ -1,4 +1,4 @@
-/** Tells the header of a table from the lines above it. */
+/** Tells the header of a table from the lines above it, which are titles, comments and Markdown fences. */
 import { remarkOfRefused } from '../lines/remarks.js'
 import { isBlank } from './table-sample.js'
 

@@ -44,7 +44,7 @@ export interface TableLayout extends TableShape {
 }
 
 /** If rows wait this long for the rest of the sample, the user learns why. */
-const patienceMs = 2000
+const noteDelayMs = 2000
 
 /** Further rows of a sample would cost time, and hardly ever change the result. */
 const comparedRowsMax = 200
@@ -97,7 +97,7 @@ async function readPreamble(
       const preamble = find(String(start))
       const note = `The command waits for a header with the column '${column.path}' in ${name}`
       if (preamble !== undefined) clearTimeout(timer)
-      else timer ??= setTimeout(() => void options.onNote(note), patienceMs)
+      else timer ??= setTimeout(() => void options.onNote(note), noteDelayMs)
       return start.length >= sampleBytesMax || preamble?.isCertain === true
     })
     return { ...looked, preamble: find(String(looked.start) + (looked.isWhole ? '\n' : '')) }
@@ -182,7 +182,7 @@ async function readSample(
       // An LF may still follow a CR.
       const knowsLineEnd = filled.length > 1 || !parsed.text.endsWith('\r')
       if (delimiter !== undefined && knowsLineEnd && needsNoSample(filled[0]!, options)) return true
-      timer ??= setTimeout(() => void options.onNote(waitingNote(name, delimiter)), patienceMs)
+      timer ??= setTimeout(() => void options.onNote(waitingNote(name, delimiter)), noteDelayMs)
       return false
     })
     return { parsed, ...looked }

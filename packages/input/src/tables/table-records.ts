@@ -1,4 +1,9 @@
-/** Reads a CSV or TSV table: it passes over the lines above the header, and turns each row into a record. */
+/**
+ * Reads a CSV or TSV table: it passes over the lines above the header, and turns each row into a record.
+ *
+ * Above the header, it skips titles, which have a value only in their first cell, and "remarks", which are comments and
+ * Markdown fences. A note is a hint for the user that does not stop the command.
+ */
 import { CsvError } from 'csv-parse/sync'
 import { columnNamesOf } from './column-names.js'
 import type { BadRow, InputRecord, WrittenRow, WrittenTable } from '../records/input-record.js'
@@ -41,7 +46,7 @@ export async function* tableRecordsOf(
   const layout = await layoutOf(source, name, options)
   const table = new Table(name, layout, options)
   const records: InputRecord[] = []
-  const passOn = async function* (): AsyncGenerator<InputRecord[]> {
+  const flush = async function* (): AsyncGenerator<InputRecord[]> {
     for (const note of table.notes.splice(0)) await onNote(note)
     if (records.length > 0) yield records.splice(0)
   }
@@ -53,12 +58,12 @@ export async function* tableRecordsOf(
           if (record !== undefined) records.push(record)
         } catch (error) {
           // The rows before a bad one count, also if they have arrived together with it.
-          yield* passOn()
+          yield* flush()
           if (!onBadRow || !table.hasNames || !(error instanceof InputError)) throw error
           onBadRow(error, { row: table.refusedRowOf(row) })
         }
       }
-      yield* passOn()
+      yield* flush()
     }
     table.end()
   } catch (error) {
@@ -121,7 +126,7 @@ class Table {
     if (record.every(isBlank)) return undefined
     const place = `Line ${line} of ${this.#name}`
     const json = this.#json
-    if (json === undefined) return void this.#takeTop(row, line, place)
+    if (json === undefined) return void this.#takeUpToHeader(row, line, place)
     this.#quotes.checkEnds(row, line)
     this.#quotes.checkQuoting(row, line, json.columns)
     if (this.#isRepeatedHeader(record, place)) return undefined
@@ -165,7 +170,7 @@ class Table {
   }
 
   /** Takes the header, or a line above it. */
-  #takeTop(row: Row, line: number, place: string): void {
+  #takeUpToHeader(row: Row, line: number, place: string): void {
     const { record } = row
     const skipped = whyNoHeader(record, this.#shape)
     // A column of row numbers is often named `#`.
@@ -289,7 +294,7 @@ class Table {
     const first = leadingCellOf(record, this.#shape.delimiter)
     if (record.length === 1 || remarkOf(first))
       refuseRemark(first, place, 'a row of the table', comment)
-    const [fault, own] =
+    const [fault, remedy] =
       unnamed === undefined
         ? [
             `has ${record.length} values for ${columns} columns`,
@@ -303,7 +308,7 @@ class Table {
     const advice = [
       comment.slice(2),
       this.#quotes.adviceOn(row, columns),
-      own,
+      remedy,
       skipAdvice,
       footerAdvice,
     ]

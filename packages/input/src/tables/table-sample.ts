@@ -36,7 +36,10 @@ export function isBlank(cell: string): boolean {
   return cell.trim() === ''
 }
 
-/** Leaves out the empty rows and the remarks. At the beginning, that includes lines such as `#id,name`, which may be the header. */
+/**
+ * Leaves out empty rows, comments and Markdown fences. At the beginning, that includes lines such as `#id,name`, which
+ * may be the header.
+ */
 export function dataRowsOf(rows: readonly Row[]): Row[] {
   const first = rows.findIndex((row) => isFilled(row) && remarkOfRefused(row.raw) === undefined)
   if (first === -1) return []

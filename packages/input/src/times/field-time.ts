@@ -20,7 +20,7 @@ import {
 import type { OrderOptions, RepeatedHour } from './repeated-hour.js'
 import { formatsAdvice, hasOtherReading } from './time-format-advice.js'
 import { TimeFormat, type WrittenDate } from './time-format.js'
-import { homeOfName, offsetsMsOfName, zonesNeededFor } from './zone-names.js'
+import { zoneOfName, offsetsMsOfName, zonesNeededFor } from './zone-names.js'
 
 /** Options that say how the times of an input are written. */
 export interface TimeOptions extends OrderOptions {
@@ -51,7 +51,7 @@ export class FieldTimes {
   readonly #unixLengths = new Set<number>()
   /** The name that the input has had for each offset of the zone. */
   readonly #zoneNames = new Map<number, string>()
-  readonly #homes = new Map<string, LocalTimes>()
+  readonly #zonesOfNames = new Map<string, LocalTimes>()
   #hasTimes = false
 
   /** `onEarly` gets the first UNIX time before March 1973, as a simulation has them. Throws for a wrong format or zone. */
@@ -170,7 +170,11 @@ export class FieldTimes {
     return withinRange({ value })
   }
 
-  /** The zone of the options chooses among the meanings of a name. For an unknown name, it decides alone, unless the input has shown other names for it. */
+  /**
+   * The offset that an abbreviation such as CST means. The zone of --time-zone chooses among its meanings. For an
+   * unknown abbreviation, that zone decides alone and the value is undefined, unless the input has shown other names
+   * for it.
+   */
   #offsetMsOf(name: string, local: bigint): ParsedText<number | undefined> {
     const offsetsMs = offsetsMsOfName(name)
     const zone = this.#localTimes
@@ -194,14 +198,17 @@ export class FieldTimes {
     return { value }
   }
 
-  /** Whether the place of this name had none of the offsets `shown`. Some places there keep their standard time in summer. */
+  /**
+   * Whether the zone that usually has this abbreviation had none of the offsets `shown`. It also looks half a year
+   * later, because some regions of such a zone keep their standard time in summer.
+   */
   #isForeign(name: string, local: bigint, shown: readonly number[]): boolean {
-    const place = homeOfName(name)
-    if (place === undefined || shown.length === 0) return false
-    const home = this.#homes.getOrInsertComputed(place, () => new LocalTimes(place, {}))
+    const zoneId = zoneOfName(name)
+    if (zoneId === undefined || shown.length === 0) return false
+    const usual = this.#zonesOfNames.getOrInsertComputed(zoneId, () => new LocalTimes(zoneId, {}))
     const halfYearLater = local + 182n * dayNs
     return ![local, halfYearLater].some((time) =>
-      home.offsetsMsAt(time).some((offsetMs) => shown.includes(offsetMs)),
+      usual.offsetsMsAt(time).some((offsetMs) => shown.includes(offsetMs)),
     )
   }
 
@@ -235,10 +242,10 @@ export class FieldTimes {
 function refuseIgnoredZone(format: TimeFormat | undefined): void {
   if (format?.ignoredZone === undefined) return
   const { text, ignoredZone } = format
-  const isPlace = ignoredZone.includes('/')
+  const isZoneId = ignoredZone.includes('/')
   const isOffset = /^[+-]/.test(ignoredZone)
-  const better = `--time-format '${isPlace ? text : text.replace(ignoredZone, isOffset ? '%z' : '%Z')}'`
-  const zones = isPlace ? [ignoredZone] : isOffset ? [] : zonesNeededFor(ignoredZone)
+  const better = `--time-format '${isZoneId ? text : text.replace(ignoredZone, isOffset ? '%z' : '%Z')}'`
+  const zones = isZoneId ? [ignoredZone] : isOffset ? [] : zonesNeededFor(ignoredZone)
   const choices =
     zones.length === 0 ? [better] : zones.map((zone) => `${better} --time-zone ${zone}`)
   throw new InputError(

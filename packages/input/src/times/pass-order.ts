@@ -1,6 +1,11 @@
 /**
- * Tells the two passes of the repeated hour apart by the order of the rows. An input that runs backwards must get the
- * instants of its mirror image, so each row that the direction or a missing row could change is refused.
+ * When the clocks go back, an hour of local time occurs twice, in two "passes". This tells by the order of the rows to
+ * which pass each one belongs. An input that runs backwards must get the same instants as it would forwards, so each
+ * row is refused whose pass would change with the direction or with a missing row.
+ *
+ * A "series" is the rows whose times must be in order: all rows with the rule `order`, and otherwise those of one
+ * topic. With `order`, rows may share a time. With `series`, they may not. With `pairs`, each time comes twice in
+ * succession.
  */
 
 export type OrderRule = 'order' | 'series' | 'pairs'
@@ -12,6 +17,7 @@ export type OrderFault = 'disorder' | 'oneTime' | 'onePass' | 'gap' | 'direction
 interface Visit {
   /** It is the same if the series comes to that hour again. */
   readonly name: string
+  /** Where its first row is in the input, for errors. */
   readonly place: string
   /** Whether the series has no row above it. */
   readonly isStart: boolean
@@ -21,7 +27,7 @@ interface Visit {
   steps: number
   hasOtherPass: boolean
   hasOrder: boolean
-  /** With `order`, the second row with the time of the first one. */
+  /** With `order`, the place of the second row with the time of the first one. */
   twin?: string
 }
 
@@ -132,10 +138,10 @@ export class PassOrder {
       throw this.#errorOf('disorder', place)
     // Read forwards, a single pass is the earlier one, but these rows have got the later instants.
     if (!hasOtherPass && this.#direction < 0n) throw this.#errorOf('onePass', place)
-    const own = visit.isStart && !hasOtherPass ? place : undefined
-    const rest = this.#ended.has(name) ? (own ?? this.#ended.get(name)) : undefined
+    const loneStart = visit.isStart && !hasOtherPass ? place : undefined
+    const rest = this.#ended.has(name) ? (loneStart ?? this.#ended.get(name)) : undefined
     if (rest !== undefined) throw this.#errorOf('onePass', rest)
-    this.#ended.set(name, own)
+    this.#ended.set(name, loneStart)
   }
 
   #seriesOf(topic: string): string {

@@ -1,4 +1,7 @@
-/** Decides which instant a time means that the clocks show twice. Only --repeated-hour can tell that. */
+/**
+ * Decides which instant a local time means if the clocks show it twice, because they go back. The first and the second
+ * time are the two "passes" of that hour. Only --repeated-hour can tell them apart.
+ */
 import { InputError } from '../input-error.js'
 import { type OrderFault, type OrderRule, PassOrder } from './pass-order.js'
 

@@ -48,7 +48,7 @@ const shorthands: Readonly<Record<string, string>> = {
 }
 
 const offsetInFormat = /(?<=%[MSfp] ?\(?|UTC|GMT)[+-](?=0*:?0*[1-9])\d\d?(?::?\d\d)?/
-const placeInFormat = /(?<!%)\b(?!Etc\/(?:UTC|GMT)(?![+-]))[A-Z][A-Za-z]+(?:\/[A-Z][\w+-]+)+/
+const zoneIdInFormat = /(?<!%)\b(?!Etc\/(?:UTC|GMT)(?![+-]))[A-Z][A-Za-z]+(?:\/[A-Z][\w+-]+)+/
 
 export interface WrittenDate extends DateParts {
   /** The name of its zone in capital letters, if it has one and no offset. */
@@ -80,7 +80,7 @@ export class TimeFormat {
     this.text = text
     this.isPlainDate = !tokens.some((token) => directives[token]?.[0] === 'hour')
     const [ignored] =
-      placeInFormat.exec(full) ?? zoneNameInFormat.exec(full) ?? offsetInFormat.exec(full) ?? []
+      zoneIdInFormat.exec(full) ?? zoneNameInFormat.exec(full) ?? offsetInFormat.exec(full) ?? []
     this.ignoredZone = /%z/i.test(full) ? undefined : ignored
     this.#pattern = new RegExp(`^${tokens.map(patternOfToken).join('')}$`, 'i')
   }

@@ -1,7 +1,7 @@
 /** The abbreviations with which programs name the zone of a time, such as CEST. `Intl` parses none of them. */
 
-/** A place for each group of names, and their offsets in hours. A name in several places does not tell its offset. */
-const places: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+/** A zone for each group of names, and their offsets in hours. A name in several zones does not tell its offset. */
+const offsetsByZone: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   'America/New_York': { EST: -5, EDT: -4 },
   'America/Chicago': { CST: -6, CDT: -5 },
   'America/Denver': { MST: -7, MDT: -6 },
@@ -27,8 +27,8 @@ const places: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   'Pacific/Auckland': { NZST: 12, NZDT: 13 },
 }
 
-/** The places of further names, whose offsets may depend on the date. */
-const homes: Readonly<Record<string, string>> = {
+/** The zones of further names, whose offsets may depend on the date. */
+const zonesByName: Readonly<Record<string, string>> = {
   ET: 'America/New_York',
   CT: 'America/Chicago',
   MT: 'America/Denver',
@@ -44,7 +44,7 @@ const homes: Readonly<Record<string, string>> = {
 }
 
 const offsetsMs = new Map<string, number[]>()
-for (const [name, hours] of Object.values(places).flatMap((names) => Object.entries(names)))
+for (const [name, hours] of Object.values(offsetsByZone).flatMap((names) => Object.entries(names)))
   offsetsMs.set(name, [...offsetsMsOfName(name), hours * 3_600_000])
 
 /** Finds the name of a zone other than UTC behind the time of day of a format. */
@@ -56,15 +56,15 @@ export function offsetsMsOfName(name: string): readonly number[] {
   return offsetsMs.get(name) ?? []
 }
 
-/** The place of a name that has no offsets of its own. */
-export function homeOfName(name: string): string | undefined {
-  return homes[name]
+/** The zone of a name that has no fixed offset in this file. */
+export function zoneOfName(name: string): string | undefined {
+  return zonesByName[name]
 }
 
 /** Returns the choices of --time-zone that an input with this name needs, in any season. A clear name needs none. */
 export function zonesNeededFor(name: string): string[] {
-  const own = Object.entries(places).filter(([, names]) => Object.hasOwn(names, name))
-  if (own.length === 0) return [homes[name] ?? 'ZONE']
-  const isClear = Object.keys(own[0]![1]).every((one) => offsetsMsOfName(one).length === 1)
-  return isClear ? [] : own.map(([zone]) => zone)
+  const zones = Object.entries(offsetsByZone).filter(([, names]) => Object.hasOwn(names, name))
+  if (zones.length === 0) return [zonesByName[name] ?? 'ZONE']
+  const isClear = Object.keys(zones[0]![1]).every((one) => offsetsMsOfName(one).length === 1)
+  return isClear ? [] : zones.map(([zone]) => zone)
 }

@@ -7,7 +7,7 @@ import type { BatchRow } from './batch.js'
  * events. Returns true if a topic may have got the same event: from a second run of the import, or from a killed one whose
  * last batch was still in flight.
  */
-export async function hasRivalImport(
+export async function hasConcurrentImport(
   log: Pick<EventLogApi, 'read'>,
   expected: readonly BatchRow[],
 ): Promise<boolean> {
