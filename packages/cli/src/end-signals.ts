@@ -2,7 +2,9 @@ import { Ending } from './ending.js'
 import { exitCode } from './output/exit-code.js'
 import type { Environment } from './shell.js'
 
-/** npm passes on a signal that this process may have got itself. Within this time, it is no second one. */
+/**
+ * npm forwards a signal that this process may also have got directly. A signal within this time is such a duplicate.
+ */
 const echoMs = 1000
 
 interface SignalSource {

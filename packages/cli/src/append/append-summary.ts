@@ -1,3 +1,4 @@
+/** Prints the result of `append` and `import`, and after a failed `append` the command that continues it. */
 import { formatCount, plural } from '@goethe/core/internal'
 import { type Appended, InputError } from '@goethe/input'
 import type { Command } from 'commander'
@@ -34,7 +35,9 @@ export async function tellAppended(
   await output.line(appendedLine(appended))
 }
 
-/** Whether the advice of an error changes the stored part of the input, so that no command continues it. */
+/**
+ * Whether the error advises the user to remove lines that are already stored. No command can then continue the input.
+ */
 export function removesStoredLines(error: unknown): boolean {
   return error instanceof InputError && error.removesEarlierLines
 }

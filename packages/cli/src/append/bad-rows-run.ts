@@ -1,4 +1,7 @@
-/** Sets up --skip-bad-rows and --bad-rows-file for a command, and says how to append the corrected rows. */
+/**
+ * Sets up --skip-bad-rows and --bad-rows-file for `append` and `import`, and says how to append the corrected rows. A
+ * bad row is one that cannot become an event, or that the log would refuse.
+ */
 import type { EventLogApi } from '@goethe/core'
 import { type EventOptions, bytesEncoding, goesByOrder } from '@goethe/input'
 import type { Command } from 'commander'

@@ -15,7 +15,7 @@ export class DryRunSummary {
   skipped = 0
   /** How many of the added events the log would refuse. */
   refused = 0
-  /** True if the log may have the keys of further events. It tells their number only by storing the others. */
+  /** True if the log may have the keys of further events. Only a real append would tell how many. */
   mayHaveKeys = false
   #count = 0
   readonly #topics = new Set<string>()

@@ -19,7 +19,9 @@ import { eventBytesMaxOf } from './whole-payload.js'
 
 type Source = EventSource & { options: LogCommandOptions & { allowChanged?: true } }
 
-/** An import passes `planOf`, which gets undefined if there is no log yet. */
+/**
+ * An import passes `planOf`, whose plan tells which rows the log already has. It gets undefined if there is no log yet.
+ */
 export async function dryRun(
   shell: Shell,
   source: Source,

@@ -1,4 +1,7 @@
-/** Looks at the times of each file before anything is stored. A pipe cannot be read twice, so it gets no such look. */
+/**
+ * Reads the times of each input file before anything is stored, to find files that have their newest row first, and
+ * times that are ambiguous because summer time ends. A pipe cannot be read twice, so it gets no such preview.
+ */
 import type { EventLogApi, LogEvent } from '@goethe/core'
 import { eventBytesMaxDefault } from '@goethe/core/internal'
 import {
@@ -24,10 +27,10 @@ interface Source {
   readonly options: EventOptions & { skip?: number; resume?: true; resumeAfter?: bigint }
 }
 
-/** So many changes of the time show the direction. */
+/** The preview of a file's direction ends once the time has changed this often from one row to the next. */
 const stepsMax = 1000
 
-/** Returns the files to store oldest first. */
+/** Returns the files that have their newest row first, and that the command must therefore store from their end. */
 export async function backwardFilesOf(
   shell: Shell,
   source: Source,
@@ -90,15 +93,15 @@ async function preview(
   }: { title?: string; add?: (event: InputEvent) => void; isDone?: () => boolean },
 ): Promise<void> {
   /** How many more rows are bad than good. */
-  let badLead = 0
-  // Otherwise the real reading stops at the first bad row.
+  let badRowSurplus = 0
+  // Without these options, the command will stop at the first bad row, so the preview may give up on a mostly bad file.
   const passesBadRows = options.skipBadRows === true || Boolean(options.skip)
   const passesLongLines = options.skipBadRows === true && parser.storesWholeRecords
   const onBadRow = (): void => {
-    badLead++
+    badRowSurplus++
     parser.passOver()
   }
-  const written = {
+  const readOptions = {
     ...options,
     needsJson: parser.needsJson,
     namedColumn: parser.namedColumn,
@@ -112,37 +115,38 @@ async function preview(
     const input = await openInput(file, shell)
     if (title !== undefined)
       progress = new Progress(shell, { title, unit: 'bytes', total: input.sizeBytes })
-    for await (const records of recordsOf(input, written, async () => {})) {
+    for await (const records of recordsOf(input, readOptions, async () => {})) {
       for (const record of records) {
         try {
           if (passesLongLines) checkPayloadSize(record, lineBytesMax)
           const event = parser.parse(record)
           add?.(event)
-          badLead--
+          badRowSurplus--
         } catch (error) {
-          if (!isForLater(error) || error.concernsAllRows) throw error
-          badLead++
+          if (!isReportedLater(error) || error.concernsAllRows) throw error
+          badRowSurplus++
           parser.passOver(record)
         }
       }
       progress?.update(input.bytesRead)
-      if ((badLead > stepsMax && !passesBadRows) || isDone?.()) break
+      if ((badRowSurplus > stepsMax && !passesBadRows) || isDone?.()) break
     }
   } catch (error) {
-    if (!isForLater(error)) throw error
+    if (!isReportedLater(error)) throw error
   } finally {
     progress?.stop()
   }
 }
 
-/** The real reading reports such an error in its place. */
-function isForLater(error: unknown): error is InputError {
+/** Whether the preview may ignore the error, because the command will report it when it comes to that row. */
+function isReportedLater(error: unknown): error is InputError {
   return error instanceof InputError && !(error instanceof RepeatedHourError)
 }
 
 /**
- * Whether the import continues one that has stored this file from its top, as release 0.14 and a pipe do. It then keeps
- * that order, because it knows a trimmed or edited row by its place. A later file begins with another row.
+ * Whether the import resumes one that has stored this newest-first file from its top, as release 0.14 and an import
+ * from a pipe do. The import must then keep that order, because it recognizes a trimmed or edited row by its position.
+ * A newer version of the file begins with another row, so it does not count as such a file.
  */
 async function continuesBackwards(
   log: EventLogApi | undefined,

@@ -1,4 +1,8 @@
-/** Appends the events of `goethe import`, and says how to continue if that stops. */
+/**
+ * Appends the events of `goethe import`, and says how to continue if that stops. An `ImportPlan` compares each row with
+ * the log. It returns the sequence that the row's topic must have before the append, or undefined if the row is already
+ * stored.
+ */
 import type { EventLogApi } from '@goethe/core'
 import { plural } from '@goethe/core/internal'
 import {
@@ -78,18 +82,19 @@ export async function runImport(
     appender.add(event, place, hasKeys ? undefined : sequence)
   const refused = new RefusedRows()
   const startId = options.resumeAfter ?? (options.resume ? 0n : await lastIdOf(log))
-  // After a kill, nothing else would tell this import's events from the earlier ones of their topics.
-  let owesStartId =
+  // With --add, the start id is printed before the first append. After a kill, nothing else would tell this import's
+  // events from the earlier ones of their topics.
+  let mustPrintStartId =
     !hasKeys && options.add === true && !options.resume && options.resumeAfter === undefined
   const leftOut = await leftOutRowsOf(shell, source, log)
   const addLater = async (event: InputEvent, place: string, planned: Planned): Promise<void> => {
     const sequence = await planned
     if (sequence === undefined) return
-    if (owesStartId) {
+    if (mustPrintStartId) {
       await notes.deliver(
         `If this import is interrupted, run it again with --resume-after ${startId}\n`,
       )
-      owesStartId = false
+      mustPrintStartId = false
     }
     await add(event, place, sequence)
   }
@@ -101,7 +106,7 @@ export async function runImport(
       add: (event, place) => {
         refused.check(event, place)
         const planned = plan.expectationFor(event, place)
-        const isReady = typeof planned === 'number' && !owesStartId
+        const isReady = typeof planned === 'number' && !mustPrintStartId
         return isReady ? add(event, place, planned) : addLater(event, place, planned)
       },
       onPause: (input) => {
@@ -119,19 +124,19 @@ export async function runImport(
     if (count > 0 && removesStoredLines(error)) {
       await notes.lines([`${plural(count, 'event')} appended`, storedLinesNote])
     } else if (count > 0 && error instanceof TrimmedRowError) {
-      // The same command would stop at the same row, and the error has the ways on.
+      // The same command would stop at the same row, and the advice of the error says how to continue.
       await notes.lines([`${plural(count, 'event')} appended`])
     } else if (count > 0 || exitCodeOf(error) === exitCode.outcomeUnknown) {
       const verb = endingOf(error) === undefined ? 'Fix the cause, then continue' : 'Continue'
       const hasPipe = (await Promise.all(source.files.map(isPipe))).includes(true)
-      const isPlain =
+      const canUseResume =
         options.resume ?? (startId === 0n && !options.add && options.resumeAfter === undefined)
       await notes.lines([
         ...(leftOut?.count ? [keepBadRowsNote] : []),
         `${plural(count, 'event')} appended. ${verb} with this command${hasPipe ? ', and give it the same input from its start' : ''}:`,
         ...commandLinesOf(
           command,
-          hasKeys ? {} : isPlain ? { resume: true } : { resumeAfter: startId },
+          hasKeys ? {} : canUseResume ? { resume: true } : { resumeAfter: startId },
         ),
       ])
     } else await discardBadRows(leftOut, source)

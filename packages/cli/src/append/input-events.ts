@@ -1,4 +1,9 @@
-/** Reads the events of a command's inputs, in the order in which the command appends them. */
+/**
+ * Reads the events of the inputs of `append` and `import`, in the order in which the command appends them. A bad row is
+ * one that cannot become an event, and a `place` names a row in messages, as in `Line 3 of events.ndjson`. The repeated
+ * hour is the one that local clocks show twice when summer time ends. Only the order of the rows may tell which of its
+ * two passes a row belongs to, so such a row is held back until a later one settles that.
+ */
 import type { EventLogApi } from '@goethe/core'
 import { eventBytesMaxDefault } from '@goethe/core/internal'
 import {
@@ -28,8 +33,9 @@ export interface EventSource {
   readonly files: readonly string[]
   readonly parser: EventParser
   /**
-   * `skip` leaves out the first events, in their final order. `leftOut` is the number of bad rows up to there. With it,
-   * `skip` counts only good rows, because a change can decide whether a bad row is a record at all.
+   * `skip` (--skip) leaves out the first events, in their final order. `leftOut` (--left-out) is the number of bad rows
+   * among the skipped ones. If it is given, `skip` counts only good rows, because an edit of a bad row can change
+   * whether it is a record at all.
    */
   readonly options: EventOptions & { skip?: number; leftOut?: number }
 }
@@ -39,10 +45,12 @@ export interface EventSink {
   readonly title?: string
   /** Returns a promise only if the next event must wait. */
   add(event: InputEvent, place: string): Promise<void> | undefined
-  /** Called when `add` has got all that has arrived. In a pipe, the next line may take long to come. */
+  /**
+   * Called when `add` has got all the input that has arrived so far. In a pipe, the next line may take long to come.
+   */
   onPause?(input: { isPipe: boolean }): void
   onFirstRecord?(record: InputRecord): void
-  /** Called before a file that runs backwards is sorted, although no option asks for that. */
+  /** Called before a file with its newest row first is sorted, although no option asks for that. */
   onNewestFirst?(): void
   /** The log that limits the size of events. A dry run may have none. */
   readonly log: EventLogApi | undefined
@@ -60,7 +68,7 @@ export interface EventSink {
 interface Reading extends EventSource {
   /** Whether the files so far have had a record. */
   hasRecords: boolean
-  /** The rows whose instants hold only if a later row shows the order of their repeated hour. */
+  /** The rows of a repeated hour that are held back until a later row confirms their times. */
   readonly waiting: { event: InputEvent; place: string }[]
   /** The limit of the log, once a file has needed it. */
   eventBytesMax?: Promise<number> | undefined
@@ -84,7 +92,7 @@ export async function readEvents(
         if (backward.has(file)) await readBackwards(shell, file, reading, sink)
         else await readFile(shell, file, reading, sink, options.skip)
       }
-      await turn(reading, sink, false)
+      await endRowSeries(reading, sink, false)
     }
     sink.leftOut?.end()
   } catch (error) {
@@ -115,29 +123,32 @@ async function readFile(
   let skipped = 0
   const direction = new TimeDirection()
   let announced: unknown
-  // Where a bad row does not end the reading, the reader passes on long lines, and `eventOf` refuses them unparsed.
-  const goesOn = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
+  // If the command continues after a bad row, a line that is too long must not end the reading either. So `recordsOf`
+  // yields it, and `eventOf` refuses it without parsing it.
+  const continuesAfterBadRow = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
   const limitOf = async (): Promise<number> =>
     await ((reading.eventBytesMax ??= log && eventBytesMaxOf(log)) ?? eventBytesMaxDefault)
-  const payloadBytesMax = goesOn ? Math.max(await limitOf(), eventBytesMaxDefault) : Infinity
+  const payloadBytesMax = continuesAfterBadRow
+    ? Math.max(await limitOf(), eventBytesMaxDefault)
+    : Infinity
   // A skipped record may have any size.
   const recordBytesMax = async (): Promise<number> => (skipped < skip ? Infinity : await limitOf())
   const onLargeValue = (error: InputError): void =>
     passBadRow(sink, leftOut ? withAdvice(error, largeValueAdvice) : error)
-  const written = {
+  const readOptions = {
     ...options,
     needsJson: parser.needsJson,
     namedColumn: parser.namedColumn,
     skipsLabels: skip > 0 || (leftOut !== undefined && options.timeField !== undefined),
     followsRecords: reading.hasRecords,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
-    onLargeValue: goesOn ? onLargeValue : undefined,
+    onLargeValue: continuesAfterBadRow ? onLargeValue : undefined,
     onBadRow: (error: InputError, row: BadRow) => {
       passUnreadableRow(sink, error, row)
       parser.passOver()
     },
   }
-  const follow = (event: InputEvent | undefined): void => {
+  const trackDirection = (event: InputEvent | undefined): void => {
     if (event?.time !== undefined) direction.add(event.time)
   }
   const eventOf = (record: InputRecord): InputEvent | undefined => {
@@ -145,7 +156,7 @@ async function readFile(
       checkPayloadSize(record, payloadBytesMax)
       const event = parser.parse(record)
       leftOut?.check(event, record.place)
-      follow(event)
+      trackDirection(event)
       return event
     } catch (error) {
       passUnreadableRow(sink, error, record)
@@ -159,11 +170,11 @@ async function readFile(
       if (options.leftOut !== undefined) return
       sink.onSkippedBadRow?.()
     }
-    if (!leftOut && options.timeZone !== undefined) follow(parseSkipped(parser, record))
+    if (!leftOut && options.timeZone !== undefined) trackDirection(parseSkipped(parser, record))
     if (++skipped === skip) checkLeftOut(options.leftOut, leftOut)
   }
   try {
-    for await (const records of recordsOf(input, written, (note) => shell.notes.line(note))) {
+    for await (const records of recordsOf(input, readOptions, (note) => shell.notes.line(note))) {
       for (const record of records) {
         if (++seen === 1) sink.onFirstRecord?.(record)
         if (skipped < skip) {
@@ -211,13 +222,20 @@ async function readBackwards(
   await shell.notes.line(`${file} has its newest row first, so the command begins at its end`)
   sink.onNewestFirst?.()
   const options = { ...reading.options, sort: true, newestFirst: true }
-  await turn(reading, sink, true)
+  await endRowSeries(reading, sink, true)
   await readSorted(shell, { ...reading, files: [file], options }, sink)
   reading.hasRecords = true
 }
 
-/** Ends the rows so far for the order of the repeated hour, and says whether later ones run backwards. */
-async function turn(reading: Reading, sink: EventSink, newestFirst: boolean): Promise<void> {
+/**
+ * Tells the parser that the following rows say nothing about the repeated hours of the rows so far, and whether they
+ * come newest first. Then it passes the rows that were held back to the sink.
+ */
+async function endRowSeries(
+  reading: Reading,
+  sink: EventSink,
+  newestFirst: boolean,
+): Promise<void> {
   reading.parser.passOrder?.turn(newestFirst)
   await passWaiting(reading, sink)
 }
@@ -248,7 +266,7 @@ async function readSorted(shell: Shell, source: Reading, sink: EventSink): Promi
   }
   try {
     for (const file of source.files) await readFile(shell, file, source, sorting)
-    await turn(source, sorting, false)
+    await endRowSeries(source, sorting, false)
     checkLeftOut(source.options.leftOut, sink.leftOut)
     const title = sink.title ?? 'Appending'
     progress = new Progress(shell, { title, unit: 'events', total: sorter.count })

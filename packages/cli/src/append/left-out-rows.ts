@@ -34,8 +34,8 @@ export class LeftOutRows {
   readonly #notes: Output
   readonly #refused: RefusedRows
   readonly #counts = new Map<string, number>()
-  /** The faults whose advice is printed, each with the options in it. */
-  readonly #proposals = new Set<string>()
+  /** The advice that was already printed, each as its fault followed by the options that it names. */
+  readonly #printedAdvice = new Set<string>()
   #goodCount = 0
 
   constructor(notes: Output, refused: RefusedRows, files: BadRowFiles | undefined) {
@@ -51,20 +51,23 @@ export class LeftOutRows {
     this.#goodCount++
   }
 
-  /** It names the first rows at once, because a pipe may never end. A row also gets its advice, if that has new options. */
+  /**
+   * Counts a bad row. The first rows are printed at once, because a pipe may never end. A row's advice is printed only
+   * if it names other options than the earlier advice for its fault.
+   */
   add(error: InputError, row: BadRow): void {
     this.files?.write(row)
     const fault = error.rowFault ?? 'another fault'
     const before = this.#counts.get(fault) ?? 0
     this.#counts.set(fault, before + 1)
     const isListed = ++this.count <= listedRowsMax || before === 0
-    // Advice can be slow to find, so ever fewer of the later rows are asked for it.
+    // Advice can be slow to find, so later rows are asked for it only when their fault's count is a power of two.
     const advice = isListed || (before & (before - 1)) === 0 ? error.advice : undefined
-    const proposal = `${fault} ${advice?.match(/--[\w-]+(?: '[^']*')?/g)?.join() ?? ''}`
-    const hasNews = advice !== undefined && !this.#proposals.has(proposal)
-    if (hasNews) this.#proposals.add(proposal)
-    if (isListed || hasNews) {
-      const lines = [`Left out: ${error.message}`, ...(hasNews ? [`          ${advice}`] : [])]
+    const adviceKey = `${fault} ${advice?.match(/--[\w-]+(?: '[^']*')?/g)?.join() ?? ''}`
+    const isNewAdvice = advice !== undefined && !this.#printedAdvice.has(adviceKey)
+    if (isNewAdvice) this.#printedAdvice.add(adviceKey)
+    if (isListed || isNewAdvice) {
+      const lines = [`Left out: ${error.message}`, ...(isNewAdvice ? [`          ${advice}`] : [])]
       void this.#notes.lines(lines.map(escapeControls))
     }
     if (this.count === listedRowsMax + 1) {

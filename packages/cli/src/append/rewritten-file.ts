@@ -44,7 +44,7 @@ export class RewrittenFile {
 
   write(bytes: Buffer): void {
     this.#writing(() => {
-      if (!this.#repeats(bytes)) this.#removeRest()
+      if (!this.#matchesEarlier(bytes)) this.#backUpAndTruncate()
       writeFileSync(this.#descriptor, bytes)
     })
     this.#writtenBytes += bytes.length
@@ -53,7 +53,7 @@ export class RewrittenFile {
   /** Call this after the last write. */
   finish(): void {
     this.#writing(() => {
-      if (this.#writtenBytes < this.#earlierBytes) this.#removeRest()
+      if (this.#writtenBytes < this.#earlierBytes) this.#backUpAndTruncate()
       if (this.#isFile) fsyncSync(this.#descriptor)
     })
   }
@@ -69,7 +69,7 @@ export class RewrittenFile {
   }
 
   /** Whether writing these bytes leaves the earlier content as it is. */
-  #repeats(bytes: Buffer): boolean {
+  #matchesEarlier(bytes: Buffer): boolean {
     const length = Math.min(bytes.length, this.#earlierBytes - this.#writtenBytes)
     if (length <= 0) return true
     const earlier = Buffer.alloc(length)
@@ -77,7 +77,7 @@ export class RewrittenFile {
     return earlier.equals(bytes.subarray(0, length))
   }
 
-  #removeRest(): void {
+  #backUpAndTruncate(): void {
     let copy = `${this.path}.old`
     for (let number = 2; existsSync(copy); number++) copy = `${this.path}.old-${number}`
     copyFileSync(this.path, copy, constants.COPYFILE_EXCL)

@@ -1,4 +1,7 @@
-/** Computes the --skip and the --left-out that continue an append. */
+/**
+ * Computes the --skip and the --left-out with which a failed `goethe append` can continue. The reading is ahead of the
+ * stored events, so this remembers where the number of bad rows changed until the appends have come that far.
+ */
 
 /** What precedes an event in the input. */
 export interface Passed {

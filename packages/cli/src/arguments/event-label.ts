@@ -1,3 +1,4 @@
+/** Parses the types and tags of the command line, and catches several of them that were passed as one. */
 import { ArgumentError } from '@goethe/core'
 import { checkQuery } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'

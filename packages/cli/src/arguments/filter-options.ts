@@ -108,7 +108,7 @@ async function tailOf(
     const events = log.read(topics, { from: beforeEnd, to: lowId, ...backwards })
     return tailInLogOrder(events, tail!, since, endTime)
   }
-  // Outside a period, a time selects events but keeps the order of the log.
+  // Without --since and --until, a time selects events but keeps the order of the log.
   const bounds = isPeriod
     ? { from: beforeEnd, since, until: endTime, expired: options.expired }
     : { from: endsAtTime ? new Date(dateOf(end).getTime() - 1) : beforeEnd }
@@ -118,7 +118,10 @@ async function tailOf(
   return id
 }
 
-/** A period that waits for new events comes in the order of the log, so its tail is what has arrived last. */
+/**
+ * A read by time (--since, --until) with --follow yields events in the order of the log, so its tail is what has
+ * arrived last.
+ */
 async function tailInLogOrder(
   backwards: AsyncIterable<LogEvent>,
   count: number,

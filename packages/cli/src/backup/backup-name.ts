@@ -37,7 +37,10 @@ export function logStart(logId: string): string {
   return logId.replaceAll(/\W/g, '').slice(0, 8).padEnd(8, '0')
 }
 
-/** The backups in a directory, from the oldest to the newest. Rejects if their paths would lead to another one. */
+/**
+ * The backups in a directory, from the oldest to the newest. Rejects if joining their names to `directory` would lead
+ * into another directory.
+ */
 export async function backupsIn(directory: string): Promise<BackupName[]> {
   const { absolutePath } = await import('@goethe/server/store')
   return backupsAmong(await readdir(absolutePath(directory)))

@@ -1,4 +1,8 @@
-/** `goethe backup FILE` overwrites a backup only if the log has all that it has. Any other one gets a new name. */
+/**
+ * `goethe backup FILE` overwrites an existing backup only if the log has every change that this backup has. Otherwise
+ * the existing file gets a new name. Each backup records a point, which names the log's state at that time, and the log
+ * can tell whether its history includes that point.
+ */
 import { createReadStream, existsSync } from 'node:fs'
 import { rename, stat } from 'node:fs/promises'
 import { type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
@@ -7,9 +11,9 @@ import { exportRefusal } from './export-refusal.js'
 import { Failure, messageOf } from '../output/failure.js'
 
 /**
- * Call it before the export, because a replica may catch up during the export. Call the function that it returns
- * with the result. That function resolves with the reason why the present file must be kept, if there is one.
- * Rejects if the new backup, which has the events after the id `after`, would begin later than the present one.
+ * Call this before the export, because a replica may catch up during the export. Afterwards, call the returned function
+ * with the export's result. It resolves with the reason why the present file must be kept, if there is one. Rejects if
+ * the new backup, which has the events after the id `after`, would begin later than the present one.
  */
 export async function checkReplacement(
   log: EventLogApi,

@@ -11,8 +11,8 @@ import { lastBytesOf } from './last-bytes.js'
 const fullAdvice = 'Make a full backup, without --since-last'
 
 /**
- * Rejects if a backup is missing or cut short that a restore needs. Resolves with the point of the newest one.
- * It reads only both ends of each file, so that an incremental backup stays quick.
+ * Rejects if a backup that a restore needs is missing or truncated. Resolves with the point of the newest one. It reads
+ * only both ends of each file, so that an incremental backup stays quick.
  */
 export async function checkSeries(
   directory: string,

@@ -26,8 +26,8 @@ interface BackupTarget {
   since?: string | undefined
   sink: ByteSink
   /**
-   * Keeps the written backup, and resolves with its place, or with undefined if it holds nothing
-   * new. `isWhole` is false if the backup has left out something that is damaged.
+   * Keeps the written backup, and resolves with where it is, or with undefined if it holds nothing new. `isWhole` is
+   * false if the backup has left out something that is damaged.
    */
   keep(result: TransferResult, isWhole: boolean): Promise<string | undefined>
   close(): Promise<void>

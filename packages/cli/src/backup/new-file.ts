@@ -14,8 +14,8 @@ export class NewFile {
   readonly #handle: FileHandle
   readonly #partial: string
   #done = false
-  /** True once `finish` has found the file in its place. */
-  #isOwn = false
+  /** True once `finish` has checked that the temporary name still leads to this file. */
+  #wasNameChecked = false
 
   private constructor(handle: FileHandle, partial: string) {
     this.#handle = handle
@@ -57,12 +57,12 @@ export class NewFile {
     const { replaceFile, syncDirectory, syncHandle } = await import('@goethe/server/store')
     await keepMode(this.#handle, path)
     await syncHandle(this.#handle)
-    if (!(await this.#isInPlace())) {
+    if (!(await this.#hasItsName())) {
       throw new Failure(`${this.#partial} was removed, moved or replaced while it was written`, {
         advice: 'Run the command again',
       })
     }
-    this.#isOwn = true
+    this.#wasNameChecked = true
     await this.#handle.close()
     await freeName?.()
     await replaceFile(this.#partial, path)
@@ -76,13 +76,13 @@ export class NewFile {
   /** Removes the temporary file, unless `finish` has renamed it. */
   async close(): Promise<void> {
     if (this.#done) return
-    const isOwn = this.#isOwn || (await this.#isInPlace())
+    const isOwn = this.#wasNameChecked || (await this.#hasItsName())
     await this.#handle.close()
     if (isOwn) await rm(this.#partial, { force: true })
   }
 
-  /** In a directory that has taken the place of this file's, the name may belong to another backup. */
-  async #isInPlace(): Promise<boolean> {
+  /** Whether the temporary name still leads to this file. If the directory was replaced, it may name another backup. */
+  async #hasItsName(): Promise<boolean> {
     const own = await this.#handle.stat({ bigint: true })
     const found = await stat(this.#partial, { bigint: true }).catch(() => undefined)
     return found?.ino === own.ino && found.dev === own.dev

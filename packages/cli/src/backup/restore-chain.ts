@@ -4,8 +4,9 @@ import { type GoetheError, isGoetheError } from '@goethe/core'
 import { originOfExport } from '@goethe/core/internal'
 
 /**
- * A standby refuses a backup of an earlier version that may be older than its cursors. That does not matter if it
- * takes the next backup, which has all cursors too. Every other refusal ends the restore.
+ * A standby refuses a backup that an earlier release wrote if that backup may be older than the standby's cursors. That
+ * does not matter if the standby takes the next backup, because each backup has all cursors. Every other refusal ends
+ * the restore.
  */
 export async function restoreChain(
   files: readonly string[],

@@ -1,6 +1,4 @@
-/**
- * Options for a measurement of a log with generated events: single appends, bulk appends and reads.
- */
+/** Measures a log with generated events for `goethe bench`: single appends, bulk appends and reads. */
 import type { Durability, EventLogApi } from '@goethe/core'
 import { Latencies } from '../output/latencies.js'
 
@@ -58,7 +56,7 @@ export async function* runBench(
     options.onPhase(phase)
     const latencies = new Latencies()
     const start = performance.now()
-    await eachTogether(
+    await forEachConcurrently(
       together,
       Math.ceil(count / size),
       async (index) => {
@@ -73,7 +71,7 @@ export async function* runBench(
     appended += count
     yield {
       ...rates(phase, count, sizeBytes, performance.now() - start),
-      ...spread(latencies),
+      ...percentilesOf(latencies),
       durability,
     }
   }
@@ -89,7 +87,7 @@ export async function* runBench(
 }
 
 /** Calls `work` for 0, 1, 2 … with at most `together` calls at the same time. */
-async function eachTogether(
+async function forEachConcurrently(
   together: number,
   count: number,
   work: (index: number) => Promise<void>,
@@ -119,7 +117,7 @@ function rates(
   return { phase, events, ms, eventsPerSecond, bytesPerSecond: eventsPerSecond * sizeBytes }
 }
 
-function spread(latencies: Latencies): { p50Ms: number; p99Ms: number } {
+function percentilesOf(latencies: Latencies): { p50Ms: number; p99Ms: number } {
   return { p50Ms: latencies.percentile(0.5), p99Ms: latencies.percentile(0.99) }
 }
 

@@ -181,7 +181,7 @@ one in --unless-after. Then the append fails if another one came in the meantime
   })
 }
 
-function checkWhole(
+function checkSinglePayloadOptions(
   topic: string | undefined,
   { whole, file, lines, ...options }: Options,
 ): asserts topic is string {
@@ -246,7 +246,7 @@ function checkConditions(topic: string | undefined, options: Options): void {
   })
 }
 
-/** Appends that the log has still to be opened for. Their options are already checked. */
+/** Performs the appends once the log is open. Their options are already checked. */
 type Append = (log: EventLogApi) => Promise<AppendResult>
 
 function appendTogether(
@@ -255,7 +255,7 @@ function appendTogether(
   texts: readonly string[],
   options: Options,
 ): Append {
-  checkWhole(topic, options)
+  checkSinglePayloadOptions(topic, options)
   const attributes = attributesOfOptions(options)
   if (attributes === undefined) for (const text of texts) refuseEnvelope(text)
   const { expect, idempotencyKey } = options

@@ -111,9 +111,11 @@ async function describe(
 
 async function bucketOfServer(place: ServerPlace): Promise<ServerStatus['bucket']> {
   await using client = await openServer(place)
-  const own = (await client.status()).bucket
-  const cluster = own === undefined ? await clusterOf(client) : undefined
-  return cluster === undefined || 'state' in cluster ? own : await leaderBucket(cluster, place)
+  const serverBucket = (await client.status()).bucket
+  const cluster = serverBucket === undefined ? await clusterOf(client) : undefined
+  return cluster === undefined || 'state' in cluster
+    ? serverBucket
+    : await leaderBucket(cluster, place)
 }
 
 async function askServer({ output }: Shell, place: ServerPlace, options: Options): Promise<void> {

@@ -16,7 +16,7 @@ interface AddOptions extends LogCommandOptions {
 }
 
 /** How often the status is read. A member reports its progress about once a second. */
-const lookMs = 500
+const pollMs = 500
 
 export function addCommand(shell: Shell): Command {
   const command = logCommand('add', 'Add a member and wait until it is in sync.')
@@ -27,7 +27,12 @@ export function addCommand(shell: Shell): Command {
       await withCluster(shell, options, async (client) => {
         const began = performance.now()
         await client.cluster.addMember(name)
-        const { inSync, sentence } = await arrive(shell, client, name, began + options.wait)
+        const { inSync, sentence } = await waitUntilInSync(
+          shell,
+          client,
+          name,
+          began + options.wait,
+        )
         if (!inSync && options.wait > 0) {
           throw new Failure(`After ${formatDuration(options.wait)}: ${sentence}`, {
             advice:
@@ -59,18 +64,18 @@ goethe cluster min-in-sync afterwards.`,
  * Prints what the command waits for whenever that changes, until the member is in sync or the time
  * is up.
  */
-async function arrive(
+async function waitUntilInSync(
   { notes, signal }: Shell,
   client: Client,
   name: string,
   untilMs: number,
 ): Promise<Arrival> {
-  let told: string | undefined
+  let lastPrinted: string | undefined
   for (;;) {
     const arrival = arrivalOf(await client.cluster.status(), name)
     if (arrival.inSync || performance.now() >= untilMs) return arrival
-    if (arrival.sentence !== told) await notes.line(escapeControls(arrival.sentence))
-    told = arrival.sentence
-    await pause(Math.min(lookMs, Math.max(untilMs - performance.now(), 0)), undefined, { signal })
+    if (arrival.sentence !== lastPrinted) await notes.line(escapeControls(arrival.sentence))
+    lastPrinted = arrival.sentence
+    await pause(Math.min(pollMs, Math.max(untilMs - performance.now(), 0)), undefined, { signal })
   }
 }

@@ -1,3 +1,9 @@
+/**
+ * `goethe cluster recover` forces a member to lead, after it has told the user which writes that may lose. The cluster
+ * record is the Kubernetes Lease or etcd key that names the leader and the in-sync members. Each new leader has a
+ * higher epoch, and an entry is one replicated write, numbered by its LSN. `namedLeader` is set if the configuration
+ * names the leader, as with --cluster static.
+ */
 import type { ClusterMember, ClusterStatus } from '@goethe/client'
 import { formatCount } from '@goethe/core/internal'
 import type { Command } from 'commander'
@@ -70,10 +76,17 @@ function lossOf(status: ClusterStatus): string[] {
       `${status.member} is the leader and has all acknowledged writes: creating its record again loses nothing.`,
     ]
   }
-  return [...lossFor(status), ...moreElsewhere(status)]
+  return [...ownLossLines(status), ...betterMemberLines(status)]
 }
 
-function lossFor({ member, role, namedLeader, inSync, members, epoch }: ClusterStatus): string[] {
+function ownLossLines({
+  member,
+  role,
+  namedLeader,
+  inSync,
+  members,
+  epoch,
+}: ClusterStatus): string[] {
   if (role === 'leader') {
     return [
       `${member} leads in epoch ${epoch}, but takes no writes. If another member has led since, its writes are lost.`,
@@ -96,7 +109,7 @@ function lossFor({ member, role, namedLeader, inSync, members, epoch }: ClusterS
       'It does not know which members were in sync. Acknowledged writes that it does not have are lost.',
     ]
   }
-  // The record names disks, and the names alone do not tell them apart.
+  // The cluster record identifies an in-sync member by its disk, so the same name may now have another disk.
   if (inSync.includes(member) && own?.inSync === false) {
     return [
       known,
@@ -115,7 +128,7 @@ function lossFor({ member, role, namedLeader, inSync, members, epoch }: ClusterS
  * Warns if another member has more writes: that member is the better choice, because it would
  * discard them. If the configuration names the leader, the members check this themselves.
  */
-function moreElsewhere({ member, namedLeader, members, furthest }: ClusterStatus): string[] {
+function betterMemberLines({ member, namedLeader, members, furthest }: ClusterStatus): string[] {
   if (namedLeader !== undefined) return []
   const most = members.find((one) => one.member === furthest[0])
   const own = members.find((one) => one.member === member)

@@ -118,9 +118,9 @@ function limitText({
   perMs,
   priority,
 }: LimitDescription): string {
-  const places = concurrency === undefined ? '' : ` of ${formatCount(concurrency)}`
+  const slots = concurrency === undefined ? '' : ` of ${formatCount(concurrency)}`
   const rate = count && perMs ? `, ${formatCount(count)} per ${formatDuration(perMs)}` : ''
-  return `${escapeControls(name)}: ${formatCount(running)}${places} running${rate}, priority ${priority}`
+  return `${escapeControls(name)}: ${formatCount(running)}${slots} running${rate}, priority ${priority}`
 }
 
 /** Says where the dead letters of a consumer are, and why the last one failed. */

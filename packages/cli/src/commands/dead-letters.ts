@@ -59,9 +59,16 @@ export function deadLettersCommand(shell: Shell): Command {
       ]),
     )
     .option('--replay', 'give the events back to their consumers, which handle them again')
-    .addOption(single('--retry <sequence>', 'give this one dead letter back').conflicts('discard'))
     .addOption(
-      single('--discard <sequence>', 'stop counting this one dead letter, and never give it back'),
+      singleLetterOption('--retry <sequence>', 'give this one dead letter back').conflicts(
+        'discard',
+      ),
+    )
+    .addOption(
+      singleLetterOption(
+        '--discard <sequence>',
+        'stop counting this one dead letter, and never give it back',
+      ),
     )
     .addOption(
       new Option('--discard-all', 'discard all dead letters of the list').conflicts([
@@ -75,7 +82,7 @@ export function deadLettersCommand(shell: Shell): Command {
     .action(async (topic: string, options: Options) => {
       await withLog(shell, options, { create: false }, async (log) => {
         if ((options.retry ?? options.discard) !== undefined)
-          return settle(shell, log, await lettersMeant(log, topic), options)
+          return retryOrDiscardOne(shell, log, await lettersMeant(log, topic), options)
         const act = options.discardAll ? discardAll : options.replay ? replay : list
         return act(shell, log, await select(log, topic), options)
       })
@@ -115,7 +122,10 @@ async function select(log: EventLogApi, topic: string): Promise<Selected> {
   return { topic: letters, topics: [letters], isPrefix: false }
 }
 
-/** A caller who may not read leaves it to the log. */
+/**
+ * Resolves `TOPIC` to `TOPIC/dead-letters` where that is meant. Without the permission to look, the name stays as
+ * typed.
+ */
 async function lettersMeant(log: EventLogApi, topic: string): Promise<string> {
   if (topic.endsWith('*')) return topic
   return (await ifAllowed(meantLetterTopic(log, topic))) ?? topic
@@ -212,13 +222,13 @@ async function discardAll(
   await output.line(`discarded ${plural(count, 'dead letter')}`)
 }
 
-function single(flags: string, description: string): Option {
+function singleLetterOption(flags: string, description: string): Option {
   return new Option(flags, description)
     .argParser(parseCount)
     .conflicts(['replay', 'consumer', 'limit', 'type', 'tag', 'match'])
 }
 
-async function settle(
+async function retryOrDiscardOne(
   shell: Shell,
   log: EventLogApi,
   topic: string,

@@ -78,7 +78,7 @@ async function deleteTopic(
   const name = escapeControls(topic)
   const description = await ifAllowed(log.describe(topic)).catch(async (error: unknown) => {
     const isMissing = isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')
-    if (isMissing && (await hasWaitingEvents(log, topic))) return undefined
+    if (isMissing && (await hasScheduledEvents(log, topic))) return undefined
     throw error
   })
   const events = description === undefined ? 'all its events' : plural(description.count, 'event')
@@ -88,7 +88,7 @@ async function deleteTopic(
   )
   // The operator confirms a number of events, so a later append must stop the deletion.
   const { lastId = options.yes ? undefined : description?.last.id, ifUnused } = options
-  if (!ifUnused && (await hasWaitingEvents(log, topic)))
+  if (!ifUnused && (await hasScheduledEvents(log, topic)))
     await shell.notes.line('It also removes the scheduled events of the topic.')
   await confirm(shell, `Remove ${name} with ${events} for good?`, options)
   await log.deleteTopic(topic, { ifUnused, ...(lastId !== undefined && { lastId }) })
@@ -101,7 +101,7 @@ function parseId(text: string): bigint {
 }
 
 /** Only for the announcement, so neither a missing permission nor damage stops the deletion. */
-async function hasWaitingEvents(log: EventLogApi, topic: string): Promise<boolean> {
+async function hasScheduledEvents(log: EventLogApi, topic: string): Promise<boolean> {
   return (await log.scheduled(topic, { limit: 1 }).catch(() => [])).length > 0
 }
 

@@ -81,7 +81,11 @@ Without a terminal, --yes is required (otherwise, the exit code is ${exitCode.wr
   })
 }
 
-/** After the error of one topic, a run says that it has expired the others. A dry run has expired none. */
+/**
+ * Handles the error of a dry run, and returns undefined if the log cannot preview a removal. If one topic fails,
+ * `expireTopics` wraps the error in one that says that it has expired the others. That is untrue of a dry run, so this
+ * throws the cause.
+ */
 function noPlan(error: unknown): undefined {
   if (lacksPreviews(error)) return undefined
   const isOfTopic =

@@ -134,7 +134,10 @@ function lackNote(topics: readonly string[]): string {
   )
 }
 
-/** A log leaves out the backups that it has passed, also while the import of a later one is incomplete. */
+/**
+ * A log silently skips a backup whose events it already has, even while the restore of a later backup is incomplete.
+ * This detects that state, in which the log refuses an export.
+ */
 async function checkComplete(log: EventLogApi, { lastId }: TransferResult): Promise<void> {
   if (!isGoetheError(await exportRefusal(log, { after: lastId }), 'GOETHE_IMPORT_INCOMPLETE'))
     return

@@ -70,9 +70,11 @@ async function readConfig(
   typed: Record<string, unknown>,
 ): Promise<Config> {
   const hasFile = path !== undefined || (environment['GOETHE_CONFIG'] ?? '') !== ''
-  const isSaid = hasFile || 'log.format' in typed || environment['GOETHE_LOG_FORMAT'] !== undefined
+  const isFormatConfigured =
+    hasFile || 'log.format' in typed || environment['GOETHE_LOG_FORMAT'] !== undefined
   // On a terminal, the log is text for people, unless the user has configured a format.
-  const flags = output.isTerminal && !isSaid ? { ...typed, 'log.format': 'text' } : typed
+  const flags =
+    output.isTerminal && !isFormatConfigured ? { ...typed, 'log.format': 'text' } : typed
   try {
     return await server.loadConfig({
       flags,

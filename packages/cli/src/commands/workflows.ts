@@ -1,3 +1,8 @@
+/**
+ * `goethe workflows` shows, cancels and retries runs. A run is held while no worker has code that fits its stored
+ * operations, and it is owing if it was stopped with undos left. The workers form the consumer 'executor' of the
+ * journal.
+ */
 import type { ConsumerDescription, EventLogApi } from '@goethe/core'
 import type { WorkflowRuns } from '@goethe/workflows'
 import { type Command, Option } from 'commander'
@@ -125,14 +130,14 @@ async function perform(
   const runs = workflowRuns(log, { topic })
   if (options.topic !== undefined) await checkNamedTopic(log, topic)
   const describing = log.describeConsumer(topic, 'executor', { limit: 0 })
-  // Without this right, the list of queued runs would seem to be empty.
+  // Without the permission to describe that consumer, the list of queued runs would seem to be empty.
   const work = await (options.state === 'queued' ? describing : ifAllowed(describing))
   try {
     if (id !== undefined)
       await (options.cancel ? cancel : options.retry ? retry : show)(shell, runs, id, options)
     else if (options.counts) await count(shell, runs, options, work?.instances)
     else await (options.retry ? retryAll : list)(shell, runs, options)
-    if (work && !isJson(options, shell.output)) await noteStandstill(shell, runs, work)
+    if (work && !isJson(options, shell.output)) await explainNoProgress(shell, runs, work)
   } catch (cause) {
     if (!(cause instanceof UnknownRunError)) throw cause
     throw new Failure(escapeControls(cause.message), {
@@ -144,7 +149,7 @@ async function perform(
 }
 
 /** Says why open runs do not go on. Programs get the number of workers from --counts. */
-async function noteStandstill(
+async function explainNoProgress(
   { notes }: Shell,
   runs: WorkflowRuns,
   { instances, paused }: ConsumerDescription,

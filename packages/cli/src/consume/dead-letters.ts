@@ -1,4 +1,7 @@
-/** Finds the events of a dead-letter topic that can go back to their consumers. */
+/**
+ * Lists, replays and discards dead letters for `goethe dead-letters`. A dead letter is settled once it was retried or
+ * discarded. It stays in its topic, and the log marks it as handled in the cursor `replayConsumer` of that topic.
+ */
 import {
   type ConsumerDescription,
   type CursorDescription,
@@ -27,7 +30,7 @@ export interface DeadLetter {
 
 interface WaitingLetters {
   readonly letters: readonly DeadLetter[]
-  /** The number of settled events that the log did not name. `letters` may include them. */
+  /** The number of settled dead letters whose sequences the log did not report. `letters` may include them. */
   readonly returned: number
 }
 
@@ -91,8 +94,8 @@ export async function discardLetters(
   letters: readonly DeadLetter[],
 ): Promise<number> {
   let count = 0
-  for (const [topic, own] of Map.groupBy(letters, ({ event }) => event.topic)) {
-    const ids = own.map(({ event }) => event.id)
+  for (const [topic, ofTopic] of Map.groupBy(letters, ({ event }) => event.topic)) {
+    const ids = ofTopic.map(({ event }) => event.id)
     for (let at = 0; at < ids.length; at += discardedLettersMax)
       count += await log.discardDeadLetters(topic, ids.slice(at, at + discardedLettersMax))
   }
@@ -105,9 +108,9 @@ async function waitingIn(
   { match, consumer, limit = Infinity, signal }: ReplayOptions,
 ): Promise<WaitingLetters> {
   const letters: DeadLetter[] = []
-  const noted = await notedReplays(log, topic)
-  const from = noted === undefined ? undefined : { after: noted.id }
-  const { sequence = 0, acknowledgedAhead = 0 } = noted ?? {}
+  const replayCursor = await replayCursorOf(log, topic)
+  const from = replayCursor === undefined ? undefined : { after: replayCursor.id }
+  const { sequence = 0, acknowledgedAhead = 0 } = replayCursor ?? {}
   const settled = acknowledgedAhead > 0 ? await settledRanges(log, topic) : []
   let at = 0
   for await (const event of log.read(topic, { from, match, signal, skipTrimmed: true })) {
@@ -137,13 +140,13 @@ async function settledRanges(
 }
 
 /** The cursor that notes which dead letters of the topic went back. */
-async function notedReplays(
+async function replayCursorOf(
   log: EventLogApi,
   topic: string,
 ): Promise<CursorDescription | undefined> {
   for await (const page of cursorPages(log, topic)) {
-    const noted = page.find((one) => one.topic === topic && one.consumer === replayConsumer)
-    if (noted !== undefined) return noted
+    const replayCursor = page.find((one) => one.topic === topic && one.consumer === replayConsumer)
+    if (replayCursor !== undefined) return replayCursor
   }
   return undefined
 }

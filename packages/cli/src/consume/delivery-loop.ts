@@ -3,9 +3,9 @@ import { type ConsumerApi, type Delivery, isGoetheError } from '@goethe/core'
 import { onAbort } from '@goethe/core/internal'
 
 /**
- * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if the end of this program kept it from
- * handling the event. Its attempt then counts. After `onHandled`,
- * the next event may begin before the ack is stored.
+ * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if this program is ending, and that kept
+ * the handler from handling the event. The attempt then counts. Once the handler has called `onHandled`, the next event
+ * may begin before the ack is stored.
  */
 export type DeliveryHandler = (
   delivery: Delivery,

@@ -1,3 +1,4 @@
+/** Runs the shell command of `goethe consume --exec` for one event, and tells how it ended. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'

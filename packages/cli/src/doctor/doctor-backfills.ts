@@ -1,10 +1,14 @@
-/** Names the topics that lose late events earlier after the upgrade from release 0.14, which counted their age from their arrival. */
+/**
+ * Warns of topics whose retention removes backfilled events sooner after the upgrade from release 0.14. A backfill
+ * consists of events that arrived more than a day after their time. Release 0.14 counted an event's age from its
+ * arrival, and this release counts it from its time.
+ */
 import { type EventLogApi, isGoetheError, systemClock } from '@goethe/core'
 import { type Finding, agingTopic, findBackfill, topicPages, warning } from '@goethe/core/internal'
 
 const namedTopicsMax = 20
 
-/** So many descriptions share their reads. */
+/** This many topics are described at once, so that they can share their reads. */
 const topicsInFlightMax = 100
 
 export async function backfillFindings(log: EventLogApi): Promise<Finding[]> {

@@ -62,7 +62,7 @@ export async function* examineDirectory(
     return
   }
   yield good('directory', `${directory} exists, and this user can read and write it.`)
-  yield* inside(directory, signal)
+  yield* examineContent(directory, signal)
 }
 
 async function* space(directory: string): AsyncGenerator<Finding> {
@@ -77,11 +77,11 @@ async function* space(directory: string): AsyncGenerator<Finding> {
       : good('free space', message)
 }
 
-async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
+async function* examineContent(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
   const { isShared, otherUserError } = await import('@goethe/server/store')
   const refusal = otherUserError(directory, { evenIfEmpty: true })
   if (refusal !== undefined) {
-    if (isShared(directory)) yield* throughOwner(directory, signal)
+    if (isShared(directory)) yield* examineSharedLog(directory, signal)
     else yield notOpened(refusal)
     return
   }
@@ -90,7 +90,7 @@ async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<F
     log = await openStore(directory, { create: false })
   } catch (error) {
     if (isGoetheError(error, 'GOETHE_LOCKED') && isShared(directory)) {
-      yield* throughOwner(directory, signal)
+      yield* examineSharedLog(directory, signal)
     } else yield notOpened(error)
     return
   }
@@ -116,7 +116,7 @@ async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<F
   }
 }
 
-async function* throughOwner(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
+async function* examineSharedLog(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
   let log: EventLogApi
   try {
     log = await openLog({ type: 'directory', directory }, { create: false })

@@ -1,4 +1,8 @@
-/** Names the `TOPIC/dead-letters` with events that no prefix selects, or that keep default dead letters for ever. */
+/**
+ * Warns of two faults of a topic named `TOPIC/dead-letters`: it has ordinary events, which no prefix selects, or it
+ * keeps default dead letters for ever. A default dead letter is one that the log wrote there as a part of `TOPIC`, its
+ * source, and that should expire with its original event.
+ */
 import { type EventLogApi, type LogEvent, isGoetheError } from '@goethe/core'
 import {
   type Finding,
@@ -56,7 +60,11 @@ async function namesOf(
   return found.join(', ')
 }
 
-/** Whether the first event is no default letter, has outlasted the age of its source and a hold, and keeps a letter without an original. */
+/**
+ * Whether the first event keeps expired dead letters in the topic, which is trimmed only from its start. That is so if
+ * this event is no default dead letter, is older than the source's retention age plus the default hold, and precedes a
+ * default dead letter whose original is gone.
+ */
 async function isBlocked(log: EventLogApi, topic: string): Promise<boolean> {
   const [first] = await log.read(topic, { limit: 1 }).toArray()
   if (first === undefined || originOf(first)?.isDefault) return false

@@ -1,10 +1,10 @@
-/** Names the topics with a retention, because states with `match` and workers of workflows refuse them. */
+/** Names the topics with a retention, because `decide` and `fold` with `match` refuse them, and so may workflows. */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
 import { type Finding, topicPages } from '@goethe/core/internal'
 
 const namedTopicsMax = 20
 
-/** So many descriptions share their reads. */
+/** This many topics are described at once, so that they can share their reads. */
 const topicsInFlightMax = 100
 
 export async function retentionFindings(log: EventLogApi): Promise<Finding[]> {

@@ -16,7 +16,7 @@ const portDefault = 1337
 const timeoutMs = 5000
 const clockDifferenceMsMax = 1000
 
-/** Checks a server, from the network connection to the rights of the caller. */
+/** Checks a server, from the network connection to the permissions of the caller. */
 export async function* examineServer(
   place: ServerPlace,
   ownVersion: string,
@@ -45,12 +45,12 @@ export async function* examineServer(
   const cluster = await clusterOf(client)
   yield versions(status.status, ownVersion)
   yield followerFinding(status.status, cluster) ?? appends(status.status)
-  // The findings about the cluster tell of a leader that is away.
-  const shipped =
+  // If the leader cannot be reached, the findings about the cluster report that.
+  const bucketOfLeader =
     cluster === undefined || 'state' in cluster
       ? undefined
       : await leaderBucket(cluster, place).catch(() => undefined)
-  yield* bucketFindings(status.status.bucket ?? shipped)
+  yield* bucketFindings(status.status.bucket ?? bucketOfLeader)
   yield* await databaseFindings(status.status)
   yield clocks(status.clockDifferenceMs)
   yield* clusterFindings(cluster)

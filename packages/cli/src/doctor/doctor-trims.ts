@@ -1,4 +1,8 @@
-/** Lists the trimmed topics and their projections, because commands and rebuilds refuse an incomplete history, the holds that nobody moves, and expired backfills. */
+/**
+ * The checks of `goethe doctor` that concern removed events, for any kind of log. It lists the trimmed topics and their
+ * projections, because `decide` and rebuilds refuse an incomplete history, and the holds of consumers that make no
+ * progress. It also runs the checks of retentions, backfills and dead letters.
+ */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
 import {
   type Finding,

@@ -48,7 +48,7 @@ export async function startServer(
   return (await import('@goethe/server')).startServer(config, dependencies)
 }
 
-/** The folder `chain` of a bucket in a directory belongs to the user who has written it. */
+/** A `file:` bucket is a directory. Its writer creates the folder `chain` in it, so that folder shows whose it is. */
 async function refuseOthersBucket(url: string | undefined, evenIfEmpty = true): Promise<void> {
   if (!url?.startsWith('file:///')) return
   const chain = join(fileURLToPath(url), 'chain')

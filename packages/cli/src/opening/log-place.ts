@@ -1,3 +1,4 @@
+/** Decides from a command's options and the environment which log it works on. The result is the log's place. */
 import { homedir } from 'node:os'
 import { pathOfText } from '@goethe/core/internal'
 import { Option } from 'commander'

@@ -13,7 +13,7 @@ import { Failure, exitCodeOf, messageOf } from '../output/failure.js'
 import type { Shell } from '../shell.js'
 
 /** A database that sleeps while it is idle needs several seconds to wake up. */
-const answerMs = 10_000
+const responseTimeoutMs = 10_000
 
 /** A command neither appends due events nor runs retention, because the log may be a copy that further backups will follow. */
 export const toolOptions = { holdScheduled: true, retentionIntervalMs: 2 ** 31 - 1 } as const
@@ -73,7 +73,7 @@ export async function databaseState(
   { pool, audit }: { pool?: PostgresPool; audit?: boolean } = {},
 ): Promise<DatabaseState> {
   const { inspectDatabase } = await import('@goethe/postgres')
-  return await inspectDatabase(pool ?? url, { schema, timeoutMs: answerMs, audit }).catch(
+  return await inspectDatabase(pool ?? url, { schema, timeoutMs: responseTimeoutMs, audit }).catch(
     (error: unknown) => {
       throw withAdvice(error)
     },

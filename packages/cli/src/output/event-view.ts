@@ -40,8 +40,8 @@ interface LineStyle {
 }
 
 /**
- * Formats an event as one line for people: its place, type and tags, then the payload, and at the
- * end the metadata, which is often long.
+ * Formats an event as one line for people: its time, topic, sequence, type and tags, then the payload, and at the end
+ * the metadata, which is often long.
  */
 export function eventLine(
   event: LogEvent,

@@ -1,3 +1,4 @@
+/** Turns any error into the lines, the advice and the exit code with which a command ends. */
 import type { ConnectFailure, ConnectFailureReason } from '@goethe/client'
 import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
 import { InputError, type InputFault, RefusedRowError } from '@goethe/input'

@@ -15,13 +15,16 @@ export async function listHolds(log: EventLogApi, topic: string | undefined): Pr
   return holds
 }
 
-/** Almost every consumer has a bounded hold, so that counts only while the consumer has work left. */
+/** Almost every consumer has the default hold of 14 days (`boundedHold`), so it counts only while work is left. */
 function mayKeepEvents(cursor: CursorDescription): boolean {
   const { hold, boundedHold, waiting, isWaitingPartial, inFlight, running } = cursor
   return hold || Boolean(boundedHold && (waiting || isWaitingPartial || inFlight || running))
 }
 
-/** A list counts the lag of each cursor in all its topics. So a command that looks at many topics lists all cursors once. */
+/**
+ * Returns a function that finds the holds of a topic. Each listing of cursors counts the lag of each cursor in all its
+ * topics, which is slow. So after the first few topics, the function lists all cursors once and keeps the result.
+ */
 export function holdsOfManyTopics(log: EventLogApi): (topic: string) => Promise<Hold[]> {
   let singleLists = 0
   let all: Promise<(topic: string) => Hold[]> | undefined

@@ -22,7 +22,7 @@ export interface ListOptions extends LogCommandOptions {
 export const rowsDefault = 100
 const pageMax = 1000
 
-/** The refused runs that a retry of many names. */
+/** A retry of many runs prints the errors of at most this many refused ones. */
 const namedRunsMax = 10
 
 export async function list(shell: Shell, runs: WorkflowRuns, options: ListOptions): Promise<void> {
@@ -86,7 +86,10 @@ export async function retryAll(
   await output.line(`${plural(retried, 'run')} will be continued by a worker`)
 }
 
-/** The oldest failure comes first. The retry of a child alone would do work that its parent has given up, unless only its undos are left. */
+/**
+ * Finds the runs to retry, the oldest failure first. It leaves out a child run, because its retry would do work that
+ * the parent has given up. A child that only has undos left is included.
+ */
 async function failedRuns(
   shell: Shell,
   runs: WorkflowRuns,
