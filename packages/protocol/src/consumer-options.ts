@@ -16,7 +16,7 @@ interface OptionRow {
   readonly within?: 'limit'
 }
 
-/** `match` and `from` have the conversions of reads. The other two never leave the program. */
+/** `match` and `from` have the conversions of reads. `onWarning` and `signal` never leave the program. */
 export type OptionName = Exclude<keyof ConsumerOptions, 'match' | 'from' | 'onWarning' | 'signal'>
 
 const table = {
@@ -73,7 +73,10 @@ export const parameterRows = optionRows.flatMap(([option, { kind, idle }]): Para
 /** `maxAttempts: Infinity` as a number of the protocol. */
 export const endlessAttempts: number = Number.MAX_SAFE_INTEGER
 
-/** Leaves out flags that are false by default, because a server refuses each parameter that it does not know. */
+/**
+ * `use` says whether the request takes deliveries or waits until the consumer is idle. It leaves out flags that are
+ * false by default, because a server refuses each parameter that it does not know.
+ */
 export function optionsToQuery(options: ConsumerOptions, use: 'take' | 'idle'): OptionQuery {
   const query: OptionQuery = {}
   for (const { parameter, option, field, idle } of parameterRows) {

@@ -1,6 +1,8 @@
 /**
- * Hand-written codec for the requests of Append and AppendStream, because one message may carry
- * thousands of appends.
+ * Hand-written codec for the requests of Append and AppendStream, because one message may carry thousands of appends. A
+ * part is an append to one topic, and `fields` has the protobuf tags of append.proto. A protobuf reader skips fields
+ * that it does not know, so the layout makes an older server refuse an append that uses a newer feature, and never
+ * store it without that feature.
  */
 import { type Expectation, GoetheError, type ProducerSequence } from '@goethe/core'
 import { type AppendPart, type EventAttributes, type GivenKey, mapped } from '@goethe/core/internal'
@@ -146,7 +148,7 @@ function requestSize(part: StreamedAppend): number {
   return size
 }
 
-/** With the idempotency key, whose message may have the topic. */
+/** The size of the topic together with the idempotency key, because the topic may be inside the key's message. */
 function topicSize(part: SentAppend): number {
   const { topic, idempotency } = part
   if (idempotency === undefined) return textFieldSize(topic)
@@ -155,13 +157,13 @@ function topicSize(part: SentAppend): number {
 }
 
 function writeTopic(writer: MessageWriter, part: SentAppend): void {
-  const isApart = hasOwnFields(part)
-  if (isApart) writer.textField(fields.request.topicWithOwnFields, part.topic)
+  const usesOwnTopicField = hasOwnFields(part)
+  if (usesOwnTopicField) writer.textField(fields.request.topicWithOwnFields, part.topic)
   if (part.idempotency !== undefined) {
-    const topic = isApart ? '' : part.topic
+    const topic = usesOwnTopicField ? '' : part.topic
     writer.varint(fields.request.idempotency).varint(idempotencySize(topic, part))
     writeIdempotency(writer, topic, part)
-  } else if (!isApart) writer.textField(fields.request.topic, part.topic)
+  } else if (!usesOwnTopicField) writer.textField(fields.request.topic, part.topic)
 }
 
 /** A server that does not know `time_ms` finds a time far in the future, and so refuses the append. */
@@ -230,7 +232,7 @@ function writeExpectation(writer: MessageWriter, expect: Expectation): void {
 function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppend {
   const payloads: Uint8Array[] = []
   const also: SentAppend[] = []
-  let described: (EventAttributes | undefined)[] | undefined
+  let eventAttributes: (EventAttributes | undefined)[] | undefined
   let times: (bigint | undefined)[] | undefined
   let keys: GivenKey[] | undefined
   let topicApart = ''
@@ -287,7 +289,7 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
         times?.push(time)
         if (key !== undefined) (keys ??= []).push(key)
         payloads.push(payload)
-        ;(described ??= []).push(attributes)
+        ;(eventAttributes ??= []).push(attributes)
         break
       }
       case fields.request.unless:
@@ -309,10 +311,11 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
   if (part.changes !== undefined && withSchedule < payloads.length)
     throw new MessageError(notWithSchedule)
   if (also.length > 0) part.also = also
-  if (described !== undefined || part.unless !== undefined) {
+  if (eventAttributes !== undefined || part.unless !== undefined) {
     // The protocol forbids this, because a server that skips these fields would append the payloads alone.
-    if (payloads.length > (described?.length ?? 0)) throw new MessageError(notInEvents)
-    if (described?.some((own) => own !== undefined) === true) part.attributes = described
+    if (payloads.length > (eventAttributes?.length ?? 0)) throw new MessageError(notInEvents)
+    if (eventAttributes?.some((own) => own !== undefined) === true)
+      part.attributes = eventAttributes
   }
   if (times !== undefined) part.times = times
   if (keys !== undefined) {
@@ -325,7 +328,7 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
   return part
 }
 
-/** Unlike that of a MessageError, its message reaches the caller. */
+/** The message of this error reaches the caller, unlike the message of a MessageError. */
 function invalid(message: string): GoetheError {
   return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
 }

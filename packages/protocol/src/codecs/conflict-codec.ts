@@ -20,7 +20,7 @@ const fields = {
   list: { topics: 0x0a },
 } as const
 
-/** A ConflictingEvents message. */
+/** A ConflictingEvents message. `needsAllKey` marks the condition of a decision that needs all events of its topics. */
 export interface SentConflict extends ConflictingEvents {
   match: readonly EventQueryItem[] | undefined
   [needsAllKey]?: true
@@ -90,13 +90,13 @@ function selectorSize(topics: ReadTopics): number {
   return textFieldSize(typeof topics === 'string' ? topics : topics.prefix)
 }
 
-/** `before` is an earlier part of the same message. */
+/** Protobuf merges a message field that occurs twice, so `before` is what an earlier occurrence has given. */
 export function readConflict(
   reader: MessageReader,
   before: SentConflict | undefined,
 ): SentConflict {
   const outer = reader.enter()
-  // A copy for each part would take quadratic time.
+  // A copy for each occurrence would take quadratic time.
   const match = (before?.match ?? []) as EventQueryItem[]
   let { in: topics, after = 0n } = before ?? {}
   let needsAll = before?.[needsAllKey] === true

@@ -1,6 +1,7 @@
 /**
- * Hand-written codec for the messages of Consume, because it carries every delivery and
- * acknowledgement.
+ * Hand-written codec for the messages of Consume, because it carries every delivery and acknowledgement. Consume is a
+ * stream in both directions. The worker's program sends commands, and the server sends reports. Both refer to a
+ * delivery by its number on the stream. `fields` has the protobuf tags of consume.proto.
  */
 import type { GoetheError } from '@goethe/core'
 import { type EventAttributes, carriedMs, withTime } from '@goethe/core/internal'
@@ -80,17 +81,20 @@ const fields = {
 /** A ConsumeRequest. */
 export interface ConsumeCommand {
   open?: ConsumeOpen | undefined
+  /** How many further deliveries the server may send. */
   credit: number
   acks: number[]
   /** Without `delayMs`, the consumer's settings give the delay. */
   nacks: SentNack[]
+  /** The deliveries whose acknowledgement timeouts start again. */
   extends: number[]
+  /** The deliveries that the program never received. Their attempts do not count. */
   releases: number[]
   /** The program has received all deliveries up to this number. */
   begun?: number | undefined
   /** The program waits for all deliveries up to this number. */
   awaited?: number | undefined
-  /** The keys for which the program still runs handlers. */
+  /** The values of `orderBy` or `limitEach` for which the program still runs handlers. */
   busy?: readonly string[] | undefined
   /** How many handlers the program still runs for earlier instances. */
   busyCount?: number | undefined
@@ -127,7 +131,7 @@ export interface SentDelivery {
   mustAwaitCount?: boolean | undefined
 }
 
-/** A Settlement. */
+/** The result of acks, nacks and extensions: the log has stored them, or refused them with the error. */
 export interface Settlement {
   numbers: number[]
   error: GoetheError | undefined
@@ -140,7 +144,7 @@ export interface ConsumeReport {
   settlements: Settlement[]
   /** True if the server counts attempts and timeouts by `begun` and `awaited`. */
   countsBegun?: boolean | undefined
-  /** True if the server knows the query and the order that the program wants. */
+  /** True if the server applies `match` and `orderBy`. The `knows…` fields announce other features likewise. */
   selects?: boolean | undefined
   knowsPermanent?: boolean | undefined
   knowsInheritance?: boolean | undefined
@@ -374,7 +378,7 @@ function readDelivery(reader: MessageReader): SentDelivery {
   let sequence = 0
   let attempt = 0
   let payload: Uint8Array | undefined
-  let described: ReadAttributes | undefined
+  let attributeFields: ReadAttributes | undefined
   let topic: string | undefined
   let mayBeginEarly: boolean | undefined
   let mustAwaitCount: boolean | undefined
@@ -412,12 +416,12 @@ function readDelivery(reader: MessageReader): SentDelivery {
         time = { timeMs: readSigned(reader) }
         break
       default:
-        described ??= new ReadAttributes(fields.delivery)
-        described.read(reader, tag)
+        attributeFields ??= new ReadAttributes(fields.delivery)
+        attributeFields.read(reader, tag)
     }
   }
   reader.leave(outer)
-  const attributes = withTime(described?.attributes, id, time && msOfTimeFields(time))
+  const attributes = withTime(attributeFields?.attributes, id, time && msOfTimeFields(time))
   payload ??= new Uint8Array(0)
   return {
     number,

@@ -19,7 +19,7 @@ import { unknownToServer } from '../errors/older-server.js'
 type Fields = Record<string, unknown>
 
 /** Where the message has each parameter: in its field `field`, or in that field of the message `outer`. */
-const places = parameterRows.map(({ parameter, option, field, kind }) => {
+const parameterFields = parameterRows.map(({ parameter, option, field, kind }) => {
   const outer = field ? option : optionRows.find(([name]) => name === option)![1].within
   return {
     parameter,
@@ -38,7 +38,7 @@ export function optionsToMessage(
   const { match } = options
   const query = optionsToQuery(options, 'take')
   const fields: Fields = {}
-  for (const { parameter, outer, field } of places) {
+  for (const { parameter, outer, field } of parameterFields) {
     const value = query[parameter]
     if (value === undefined) continue
     const desc: DescMessage = outer ? ConsumeOpenSchema.field[outer].message! : ConsumeOpenSchema
@@ -58,7 +58,7 @@ export function optionsToMessage(
 
 /** Does not check the options. */
 export function optionsFromMessage(open: ConsumeOpen): ConsumerOptions {
-  const values = places.map(({ parameter, outer, field, kind }) => {
+  const values = parameterFields.map(({ parameter, outer, field, kind }) => {
     const value = ((outer ? open[outer] : open) as Fields | undefined)?.[field]
     // An inner message keeps its empty text, so that the check refuses it and no limit goes unnoticed.
     return [parameter, outer && kind === 'text' ? value : valueOf(value, kind)]

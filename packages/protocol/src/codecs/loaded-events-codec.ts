@@ -1,6 +1,7 @@
 /**
- * Hand-written codec for LoadedEvents. The events of an entity are far apart in the log, and a block for each
- * would take longer than finding them.
+ * Hand-written codec for LoadedEvents, which carries the events that a query has found in one topic. Other reads send
+ * blocks, the stored groups of consecutive events. But the events of one entity are far apart, and a block for each
+ * would take longer than finding them. So they go into one new block, and their ids and sequences into lists.
  */
 import { LogEvent } from '@goethe/core'
 import { Block, BlockError, encodeEvents, mapped } from '@goethe/core/internal'

@@ -53,7 +53,7 @@ export interface ReadEvent {
 /** The payload is a view of the message. A fingerprint alone gets an empty key, which the log refuses. */
 export function readNewEvent(reader: MessageReader): ReadEvent {
   const outer = reader.enter()
-  const described = new ReadAttributes(fields)
+  const attributeFields = new ReadAttributes(fields)
   let payload: Uint8Array | undefined
   let time: bigint | undefined
   let key: string | undefined
@@ -63,12 +63,12 @@ export function readNewEvent(reader: MessageReader): ReadEvent {
     else if (tag === fields.timeMs) time = timeOfFields(undefined, readSigned(reader))
     else if (tag === fields.key) key = reader.string()
     else if (tag === fields.fingerprint) fingerprint = reader.string()
-    else described.read(reader, tag)
+    else attributeFields.read(reader, tag)
   }
   reader.leave(outer)
   return {
     payload: payload ?? new Uint8Array(0),
-    attributes: described.attributes,
+    attributes: attributeFields.attributes,
     time,
     key: (key ?? fingerprint) === undefined ? undefined : { key: key ?? '', fingerprint },
   }

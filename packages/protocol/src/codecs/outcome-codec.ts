@@ -1,4 +1,4 @@
-/** Hand-written codec for the answers of Append and AppendStream: one for each append. */
+/** Hand-written codec for the responses of Append and AppendStream: one for each append. */
 import { type Durability, GoetheError, type Receipt } from '@goethe/core'
 import { mapped } from '@goethe/core/internal'
 import { fromBinary, toBinary } from '@bufbuild/protobuf'

@@ -1,4 +1,7 @@
-/** Hand-written codec for the answers of ReadPages, which carry answers of Read. */
+/**
+ * Hand-written codec for the responses of ReadPages, a stream that carries many small requests. Each response has the
+ * first page of a read, or the outcome of a short call: a unary call, such as Seek, that is sent on this stream.
+ */
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import type { LogEvent } from '@goethe/core'
 import { mapped } from '@goethe/core/internal'
@@ -33,7 +36,7 @@ export interface ReadPage {
   /** In place of `read`: the encoded response to a short call, or its error. */
   readonly response?: Uint8Array | undefined
   readonly error?: ErrorMessage | undefined
-  /** True if the read is a period, and the server has applied it. */
+  /** True if the read has `since` or `until`, and the server has applied them. */
   readonly byTime?: boolean | undefined
 }
 

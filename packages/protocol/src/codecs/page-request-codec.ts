@@ -1,6 +1,8 @@
 /**
- * Hand-written codec for the requests of ReadPages. It handles the reads of one topic that applications send most:
- * loads before a decision, and pages. It also handles short calls. A message with any other read takes the generated codec.
+ * Hand-written codec for the requests of ReadPages, a stream that carries many small requests. It handles the reads of
+ * one topic that applications send most: the query before a decision (`load`), and pages. It also handles short calls,
+ * which are unary calls such as Seek that are sent on this stream. A message with any other read takes the generated
+ * codec.
  */
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import { mapped } from '@goethe/core/internal'

@@ -1,4 +1,7 @@
-/** Hand-written codec for the positions of most pages and seeks: an edge, an id, a sequence or a time. */
+/**
+ * Hand-written codec for the positions of most pages and seeks: the start or the end (`edge`), an id, a sequence or a
+ * time.
+ */
 import type { Position } from '../gen/goethe/v1/read_pb.js'
 import type { MessageReader } from '../fields/message-reader.js'
 import { type MessageWriter, textFieldSize, varintSize } from '../fields/message-writer.js'

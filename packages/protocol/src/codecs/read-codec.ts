@@ -1,4 +1,7 @@
-/** Hand-written codec for the answers of Read, which carry stored blocks unchanged. */
+/**
+ * Hand-written codec for the responses of Read. They carry blocks unchanged, which are the stored groups of consecutive
+ * events of one topic, each with the range of its events that belongs to the read.
+ */
 import { Block, BlockError, BlockRange } from '@goethe/core/internal'
 import { MessageReader } from '../fields/message-reader.js'
 import {
@@ -27,7 +30,7 @@ export interface ReadMessage {
   point?: string | undefined
   /** In a heartbeat: the approximate size of the next message, if that is large. */
   nextBytes?: number | undefined
-  /** In the first message of a period: true if the server has applied it. */
+  /** In the first message of a read with `since` or `until`: true if the server has applied them. */
   byTime?: boolean | undefined
 }
 

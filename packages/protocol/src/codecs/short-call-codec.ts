@@ -1,4 +1,4 @@
-/** Hand-written codec for a short call in a request of ReadPages. */
+/** Hand-written codec for a short call: a unary call, such as Seek, that is sent on the stream ReadPages. */
 import type { ShortCall } from '../gen/goethe/v1/read_pb.js'
 import type { MessageReader } from '../fields/message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize } from '../fields/message-writer.js'

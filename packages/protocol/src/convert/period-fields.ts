@@ -1,4 +1,9 @@
-/** The fields of a ReadRequest that describe its period. */
+/**
+ * Converts the fields of a ReadRequest that describe its period, the span between `since` and `until`. A period is
+ * sorted by time unless `logOrder` is set, so a read that continues after an event sends that event's time
+ * (`afterTime`) with its id. A time before 1970 goes into a second field in milliseconds, and `earlyTimes` says that
+ * the client knows those fields.
+ */
 import type { ReadOptions } from '@goethe/core'
 import {
   type ExactPeriod,
@@ -46,7 +51,7 @@ export function boundsFromMessage(request: ReadRequest): OrderedReadOptions {
   const since = timeOfFields(request.since, request.sinceMs)
   const until = timeOfFields(request.until, request.untilMs)
   const afterTime = timeOfFields(request.afterTime, request.afterTimeMs)
-  // Clients of release 0.14 send `places`.
+  // Clients of release 0.14 send `from` and `to` inside the field `places`.
   const { from, to } = request.places ?? request
   // A client of release 0.14 sends 0 for each time before 1970, so the log must look the event up.
   const time =

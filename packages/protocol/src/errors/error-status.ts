@@ -1,3 +1,4 @@
+/** Maps the error codes of Goethe to the statuses of gRPC and HTTP, and back. */
 import type { GoetheErrorCode } from '@goethe/core'
 
 /** The gRPC status codes that Goethe uses. */

@@ -45,7 +45,10 @@ export class PingWatch {
   #arrivedBytes = 0
   /** The bodies of our requests that have given up since the last arrival. Nobody waits for them any more. */
   #abandonedBytes = 0
-  /** It adds up across requests, because each of them may give up earlier than this watch. */
+  /**
+   * The ticks without a byte from the peer. They add up across requests, because each of them may give up earlier than
+   * this watch.
+   */
   #silentTicks = 0
 
   constructor(session: Session, socket: Socket) {
@@ -82,13 +85,13 @@ export class PingWatch {
 
   #tick(): void {
     this.#isTicking = false
-    // A connection that the peer has retired refuses pings, and gets no more requests.
+    // After the peer's GOAWAY, a connection refuses pings, and gets no more requests.
     if (this.#session.closed || this.#session.destroyed) return
     const { bytesRead, bytesWritten } = this.#socket
     const bytesInFlight = Math.max(0, bytesWritten - this.#arrivedBytes - this.#abandonedBytes)
     const sendingTicks = Math.floor(bytesInFlight / sentBytesPerTick)
     if (this.#openRequests === 0) {
-      // Responses vouch for only one of several bodies that went out together.
+      // If several bodies went out together, their responses confirm the arrival of only one. A ping confirms all.
       if (sendingTicks > 0) this.#ping()
       return
     }

@@ -1,8 +1,8 @@
 /**
  * The `fetch` of Node.js speaks HTTP/2 over TLS, where it can stall in two ways:
- *
  * - An abort ends only one stream, so all requests go into a dead connection for up to two minutes.
- * - After a peer has retired a connection, the next request can wait until all responses on that connection have ended.
+ * - After a peer has retired a connection with GOAWAY, the next request can wait until all responses on that connection
+ *   have ended.
  *
  * Only a dispatcher of our own could turn HTTP/2 off, and it would bypass the program's proxy, certificates and mocks.
  * So this leaves each request as it is, and follows it through the diagnostics channels of Node.js.

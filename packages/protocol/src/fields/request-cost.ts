@@ -66,8 +66,11 @@ interface FieldCost {
   readonly role: 'event' | 'tag' | 'time' | undefined
 }
 
-/** A time may follow the events that it is for, so their further cost waits until their message ends. */
-interface Waiting {
+/**
+ * Events and tags cost more if they have a time, but the time field may come after them, or in the enclosing message.
+ * So that extra cost is collected here until a message ends, and is charged only if it had a time.
+ */
+interface DeferredCost {
   ifTimed: number
 }
 
@@ -85,7 +88,7 @@ function costOfFields(
   reader: MessageReader,
   costMax: number,
   depth: number,
-  waiting: Waiting,
+  deferred: DeferredCost,
 ): number {
   if (depth > depthMax) throw new MessageError('A message is nested too deeply')
   let cost = 0
@@ -105,23 +108,23 @@ function costOfFields(
     else if (role === 'time') hasTime = true
     if (fields !== undefined) {
       const outer = reader.enter()
-      cost += costOfFields(fields, reader, costMax - cost, depth + 1, waiting)
-      if (role === 'event') ifTimed += waiting.ifTimed
+      cost += costOfFields(fields, reader, costMax - cost, depth + 1, deferred)
+      if (role === 'event') ifTimed += deferred.ifTimed
       reader.leave(outer)
     } else if (count !== undefined && hasLength) cost += itemCosts.value * count(reader.view())
     else reader.skip(tag)
   }
-  waiting.ifTimed = hasTime ? 0 : ifTimed
+  deferred.ifTimed = hasTime ? 0 : ifTimed
   return hasTime ? cost + ifTimed : cost
 }
 
-const known = new WeakMap<DescMessage, FieldCost[]>()
+const costsByMessage = new WeakMap<DescMessage, FieldCost[]>()
 
 function fieldCostsOf(desc: DescMessage): readonly FieldCost[] {
-  let costs = known.get(desc)
+  let costs = costsByMessage.get(desc)
   if (costs === undefined) {
     // Registered first, because a message can contain itself.
-    known.set(desc, (costs = []))
+    costsByMessage.set(desc, (costs = []))
     for (const field of desc.fields) {
       const fields = field.message && fieldCostsOf(field.message)
       costs[field.number] = {

@@ -9,7 +9,7 @@ import { type MessageWriter, varintSize } from './message-writer.js'
 
 const nanosecondsPerMs = 1_000_000n
 
-/** The time of an event that is out of order. A message has at most one of them. */
+/** The time of an event whose id does not tell it. A message has at most one of the two fields. */
 export interface TimeFields {
   time?: bigint | undefined
   timeMs?: bigint | undefined

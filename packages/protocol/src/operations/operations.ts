@@ -132,7 +132,7 @@ const table = {
     async serve(log, { prefix, after, limit, trimmedAfter, deletedAfter }) {
       const topics = await log.topics({
         prefix,
-        // The client leaves them out, so one of release 0.14 gets all topics.
+        // The client filters out dead-letter topics itself, so that a client of release 0.14 still gets all topics.
         deadLetters: true,
         trimmedAfter,
         deletedAfter,
