@@ -1,3 +1,4 @@
+/** The frame of the console: the navigation, the login, and the page that the address names. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { ClusterPage } from './cluster/cluster-page.js'
@@ -24,7 +25,7 @@ import { TopicPage } from './topics/topic-page.js'
 import { useJournals } from './workflows/journals.js'
 import { WorkflowsPage } from './workflows/workflows-page.js'
 
-const places = [
+const sections = [
   { name: 'topics', title: 'Topics' },
   { name: 'events', title: 'All events' },
   { name: 'consumers', title: 'Consumers' },
@@ -39,11 +40,11 @@ export function App(): JSX.Element {
   const { parts } = route.use()
   const isTokenWanted = token.isWanted.use()
   const { user, problem } = useCaller(isTokenWanted)
-  const place = parts[0] ?? 'topics'
+  const section = parts[0] ?? 'topics'
   useEffect(() => {
     document.title = [...parts.slice(1), 'Goethe'].join(' – ')
   }, [parts])
-  const hasWorkflows = Boolean(useJournals(user && place)?.length) || place === 'workflows'
+  const hasWorkflows = Boolean(useJournals(user && section)?.length) || section === 'workflows'
   const hidden = [
     isInPostgres.use() ? 'cluster' : 'database',
     user?.isMounted && 'cluster',
@@ -51,7 +52,7 @@ export function App(): JSX.Element {
     ...(maySomewhere('consume') || maySomewhere('admin') ? [] : ['consumers', 'projections']),
     !hasWorkflows && 'workflows',
   ]
-  const shown = places.filter(({ name }) => !hidden.includes(name))
+  const shown = sections.filter(({ name }) => !hidden.includes(name))
   return (
     <>
       <header class="top">
@@ -60,7 +61,11 @@ export function App(): JSX.Element {
         </a>
         <nav aria-label="Main">
           {shown.map(({ name, title }) => (
-            <a key={name} href={linkTo([name])} aria-current={place === name ? 'page' : undefined}>
+            <a
+              key={name}
+              href={linkTo([name])}
+              aria-current={section === name ? 'page' : undefined}
+            >
               {title}
             </a>
           ))}
@@ -83,7 +88,7 @@ export function App(): JSX.Element {
         <>
           <BucketNotice />
           <OutcomeNotice />
-          <Place />
+          <CurrentPage />
           <OpenedDialog />
         </>
       )}
@@ -91,10 +96,10 @@ export function App(): JSX.Element {
   )
 }
 
-function Place(): JSX.Element {
+function CurrentPage(): JSX.Element {
   const { parts } = route.use()
-  const [place = 'topics', name] = parts
-  switch (place) {
+  const [section = 'topics', name] = parts
+  switch (section) {
     case 'topics':
       return name === undefined ? (
         <TopicList notice={<Attention />} />
@@ -125,7 +130,10 @@ function Place(): JSX.Element {
   }
 }
 
-/** Asks the server who the user is, again with each new token. The pages need that, and the kind of log if it is known. */
+/**
+ * Asks the server who the user is, again with each new token. It returns the user only once the request for the log's
+ * status has ended too, because the pages need to know the kind of log.
+ */
 function useCaller(isTokenWanted: boolean): {
   user: Caller | undefined
   problem: string | undefined

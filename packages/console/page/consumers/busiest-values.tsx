@@ -7,7 +7,7 @@ import type { LimitEach } from '../server/consumer-work.js'
 import { mayInAll } from '../server/cursors.js'
 import { textOfTags } from '../topics/tag-list.js'
 import { linkToEventsOf } from './consumer-link.js'
-import { Places } from './limit-table.js'
+import { SlotUsage } from './limit-table.js'
 
 /** The tenants, or other values of `limitEach`, that have the most jobs. */
 export function BusiestValues({
@@ -49,7 +49,7 @@ export function BusiestValues({
                 )}
               </th>
               <td class="number">
-                <Places running={running} concurrency={concurrency} />
+                <SlotUsage running={running} concurrency={concurrency} />
               </td>
               <td class="number">
                 <span class="figure">{countText(waiting)}</span>

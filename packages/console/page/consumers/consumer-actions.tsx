@@ -14,7 +14,10 @@ import { useManager } from '../parts/use-manager.js'
 
 type Action = 'Pause' | 'Resume' | 'Move'
 
-/** The buttons that pause, resume or move a consumer. */
+/**
+ * The buttons that pause, resume or move a consumer. A cursor may have a manager, the projection or workflow journal
+ * that it belongs to, and that may refuse some of them. A plain cursor has no workers, and so nothing to pause.
+ */
 export function ConsumerActions({ cursor }: { cursor: Cursor }): JSX.Element {
   const manager = useManager(cursor)
   const isOffered = (action: Action): boolean =>

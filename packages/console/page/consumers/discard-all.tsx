@@ -81,7 +81,8 @@ async function* letterPages(
     {},
   )
   if (newest === undefined) return
-  // The search may meet dead letters that are settled already, so their number must not end it.
+  // The search may also find dead letters that were retried or discarded, so it must not end at the count of failed
+  // jobs.
   const owner = { ...cursor, failed: Infinity }
   for (const topic of await letterTopicsOf(cursor)) {
     let sequence =

@@ -83,7 +83,7 @@ export function JobCounts({ cursor, work, schedule, view }: JobCountsProps): JSX
   )
 }
 
-/** A follower lists cursors without their running jobs, but it asks the leader for the work. */
+/** A follower's list of cursors lacks their running jobs, but `work` comes from the leader and has them. */
 export function runningOf({ running = 0 }: Cursor, work: WorkWithBacklog | undefined): number {
   return Math.max(running, work?.running.length ?? 0)
 }

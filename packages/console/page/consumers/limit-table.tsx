@@ -1,3 +1,4 @@
+/** The shared limits, with the consumers that use each of them. */
 import type { JSX } from 'preact'
 import { countText, durationText, plural } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'
@@ -27,8 +28,8 @@ export function rateText({ count, perMs }: LimitNumbers): string | undefined {
   return count && perMs ? `${countText(count)} per ${durationText(perMs)}` : undefined
 }
 
-/** How many of its places a limit uses. */
-export function Places({
+/** How many of its slots a limit uses. */
+export function SlotUsage({
   running,
   concurrency,
 }: {
@@ -76,7 +77,7 @@ function LimitRow({ users }: { users: readonly Limited[] }): JSX.Element {
     <tr>
       <th scope="row">{limit.name}</th>
       <td class="number">
-        <Places running={limit.running} concurrency={limit.concurrency} />
+        <SlotUsage running={limit.running} concurrency={limit.concurrency} />
       </td>
       <td>{rate === undefined ? 'unlimited' : `at most ${rate}`}</td>
       <td class="name">

@@ -1,4 +1,7 @@
-/** Finds which events a consumer would skip or get again after a move. */
+/**
+ * Finds which events a consumer would skip or get again after a move. It compares the target with the consumer's
+ * unfinished jobs. The server may cut their list off after the id `cutAfter`, and a count is then only a bound.
+ */
 import { dateOf, isTimePosition, positionOfText } from '@goethe/core/internal'
 import type { Cursor, EventReference, StoredEvent } from '../server/answers.js'
 import { type CursorName, isOverSeveral, loadCursor, mayInAll, readOf } from '../server/cursors.js'
@@ -16,14 +19,17 @@ export interface Move extends Target {
   readonly repeated: number | 'some'
 }
 
-/** Unless it `isTime`, it has an id, a sequence in the consumer's only topic, or both. */
+/** Where a move goes. Unless `isTime` is set, it has an id, a sequence in the consumer's only topic, or both. */
 interface Target {
-  /** The position for the server. It is no time ago and not 'end', so the move skips no event that arrives after the preview. */
+  /**
+   * The position for the server. It is never a relative time or 'end', so the move skips no event that arrives after
+   * the preview.
+   */
   readonly to: string
   readonly id?: bigint
   readonly sequence?: number | undefined
   readonly isEnd?: boolean
-  /** True if only the log knows the place, because the user may not read the events. */
+  /** True if the target is a time, and the user may not read the events to find the one at that time. */
   readonly isTime?: boolean
   /** Only for a user who may read it. */
   readonly event?: StoredEvent
@@ -71,7 +77,10 @@ function moveTo(target: Target, cursor: Cursor, unfinished: UnfinishedJobs): Mov
   }
 }
 
-/** Searches from a target on, as far as the list of jobs tells. Undefined if the consumer has finished all of them. */
+/**
+ * Finds the first unfinished job from a target on, as far as the list of jobs tells. Undefined if the consumer has
+ * finished all of them.
+ */
 function firstUnfinished(
   target: Target,
   cursor: Cursor,

@@ -55,7 +55,10 @@ export async function findLetters(
   }
 }
 
-/** `lastOpen` passes backwards over the dead letters that were retried or discarded, as far as the user may know them. */
+/**
+ * Finds out which dead letters are settled (retried or discarded), as far as the user may know that. The others are
+ * open. `lastOpen` returns the highest sequence up to the given one that is not known to be settled.
+ */
 async function settledIn(
   topic: string,
   options: RequestOptions,

@@ -58,7 +58,7 @@ async function loadSchedule(cursor: CursorName, options: RequestOptions): Promis
   const events = pages
     .flatMap((page) => page.events)
     .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
-  // Behind the end of a full page, the list would lack the events of that topic.
+  // The list ends with the first full page, because from there on it would lack the events of that page's topic.
   const end = events.findIndex(({ position }) => pages.some(({ next }) => next === position))
   return { events: end === -1 ? events : events.slice(0, end + 1), isPartial: end !== -1 }
 }

@@ -93,7 +93,7 @@ export function TopicCursors({
   )
 }
 
-/** Almost every consumer has a bounded hold, so that counts only while the consumer has work left. */
+/** Almost every consumer has the default hold of 14 days (`boundedHold`), so it counts only while work is left. */
 function holdsEvents({ hold, boundedHold, waiting, running, retrying }: Cursor): boolean {
   return hold || Boolean(boundedHold && (waiting || running || retrying))
 }

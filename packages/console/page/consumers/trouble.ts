@@ -28,7 +28,10 @@ export function retryingOf({ retrying = 0, postponed = 0 }: Cursor): number {
   return retrying - postponed
 }
 
-/** What a cursor is for if it only marks a place. Such a cursor has no workers, and the events after it are no jobs. */
+/**
+ * Explains a cursor that Goethe itself uses only to mark a position. Such a cursor has no workers, and the events after
+ * it are no jobs.
+ */
 export function purposeOf({ consumer, hold }: Cursor): string | undefined {
   if (consumer === replayConsumer)
     return 'This cursor only notes which dead letters were retried or discarded.'

@@ -9,28 +9,28 @@ export interface ChartChoices {
   readonly onTime?: (time: number) => void
 }
 
-/** A shorter movement is a click, and a place so near to an edge counts as that edge. */
+/** A shorter movement is a click, and a point this near to an edge counts as that edge. */
 const slackPixels = 4
 
 export function listenForDrags(chart: UPlot, choices: { readonly current: ChartChoices }): void {
   const { over } = chart
   let begin: number | undefined
-  const placeOf = ({ clientX }: PointerEvent): number =>
+  const xOf = ({ clientX }: PointerEvent): number =>
     Math.min(Math.max(clientX - over.getBoundingClientRect().left, 0), over.clientWidth)
   const select = (left: number, width: number): void =>
     chart.setSelect({ left, width, top: 0, height: over.clientHeight }, false)
   over.addEventListener('pointerdown', (event) => {
     if (event.button !== 0 || !event.isPrimary || choices.current.onRange === undefined) return
-    begin = placeOf(event)
+    begin = xOf(event)
     over.setPointerCapture(event.pointerId)
   })
   over.addEventListener('pointermove', (event) => {
     if (begin === undefined || !event.isPrimary) return
-    select(Math.min(begin, placeOf(event)), Math.abs(placeOf(event) - begin))
+    select(Math.min(begin, xOf(event)), Math.abs(xOf(event) - begin))
   })
   over.addEventListener('pointerup', (event) => {
     if (begin === undefined || !event.isPrimary) return
-    const [left, right] = [Math.min(begin, placeOf(event)), Math.max(begin, placeOf(event))]
+    const [left, right] = [Math.min(begin, xOf(event)), Math.max(begin, xOf(event))]
     if (right - left < slackPixels) return choices.current.onTime?.(chart.posToVal(begin, 'x'))
     choices.current.onRange?.(
       left < slackPixels ? undefined : chart.posToVal(left, 'x'),

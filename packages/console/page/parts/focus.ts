@@ -10,7 +10,10 @@ interface Focus {
   readonly ancestors: readonly HTMLElement[]
 }
 
-/** Gives a dropped focus back to its control, or to the one that replaces it. Until there is one, the part around it has the focus. */
+/**
+ * Gives a dropped focus back to its control, or to the one that replaces it. Until there is one, the nearest remaining
+ * ancestor has the focus.
+ */
 export function keepFocus(): void {
   let last: Focus | undefined
   let standIn: HTMLElement | undefined
@@ -28,20 +31,20 @@ export function keepFocus(): void {
     const { activeElement: active, body } = document
     const isDropped = active === body || active === standIn || active?.matches(':disabled')
     if (!last || !isDropped || !document.hasFocus() || body.querySelector('dialog')) return
-    const part = last.ancestors.find(({ isConnected }) => isConnected) ?? body
-    const control = successorOf(last, part)
+    const container = last.ancestors.find(({ isConnected }) => isConnected) ?? body
+    const control = successorOf(last, container)
     if (control) return control.focus({ preventScroll: true })
-    standIn = part.querySelector('main') ?? part
+    standIn = container.querySelector('main') ?? container
     standIn.tabIndex = -1
     standIn.focus({ preventScroll: true })
   }).observe(document.body, { childList: true, subtree: true, attributeFilter: ['disabled'] })
 }
 
-/** Several controls with the same name belong to other rows. */
-function successorOf({ control, name }: Focus, part: HTMLElement): HTMLElement | undefined {
+/** Finds the control, or its replacement. If several have its name, they belong to other rows, and none is chosen. */
+function successorOf({ control, name }: Focus, container: HTMLElement): HTMLElement | undefined {
   const namesakes = control.isConnected
     ? [control]
-    : [...part.querySelectorAll<HTMLElement>(control.localName)].filter(
+    : [...container.querySelectorAll<HTMLElement>(control.localName)].filter(
         (other) => nameOf(other) === name,
       )
   return namesakes.length === 1 && !namesakes[0]!.matches(':disabled') ? namesakes[0] : undefined

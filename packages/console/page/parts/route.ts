@@ -1,4 +1,6 @@
-/** The place in the console. It is in the address after `#`, so that links and the back button work. */
+/**
+ * The route says which page the console shows. It is in the address after `#`, so that links and the back button work.
+ */
 import { Store } from '../store.js'
 
 export interface Route {
@@ -31,7 +33,7 @@ addEventListener('hashchange', () => {
   route.set(current())
 })
 
-/** The address of a place. Parameters without a value are left out. */
+/** The address of a page. Parameters without a value are left out. */
 export function linkTo(
   parts: readonly string[],
   query: Readonly<Record<string, string | undefined>> = {},
@@ -46,7 +48,7 @@ export function numberIn(text: string | undefined): number | undefined {
   return /^[1-9]\d{0,14}$/.test(text ?? '') ? Number(text) : undefined
 }
 
-/** Changes the parameters of the present place. */
+/** Changes the parameters of the current page. */
 export function changeQuery(changes: Readonly<Record<string, string | undefined>>): void {
   location.hash = linkTo(route.value.parts, { ...route.value.query, ...changes })
 }

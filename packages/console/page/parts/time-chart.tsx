@@ -24,14 +24,15 @@ const heightPixels = 140
 /** Values over time. */
 export function TimeChart(props: TimeChartProps): JSX.Element {
   const { points, barSeconds, label } = props
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const timeZone = zone.use()
   // The chart is made once for its points, but calls the newest functions.
   const newest = useRef(props)
   newest.current = props
-  // Not after the next paint: until then a click would meet the chart of the earlier points.
+  // A plain effect would run only after the next paint, and until then a click would hit the chart of the earlier
+  // points.
   useLayoutEffect(() => {
-    const parent = place.current!
+    const parent = container.current!
     const chart = new UPlot(optionsOf(parent, timeZone, props), dataOf(props), parent)
     listenForDrags(chart, newest)
     const observer = new ResizeObserver(() => {
@@ -43,7 +44,7 @@ export function TimeChart(props: TimeChartProps): JSX.Element {
       chart.destroy()
     }
   }, [points, barSeconds, timeZone])
-  return <div class="chart" ref={place} role="img" aria-label={label} />
+  return <div class="chart" ref={container} role="img" aria-label={label} />
 }
 
 function dataOf({ points, barSeconds = 0 }: TimeChartProps): UPlot.AlignedData {

@@ -1,3 +1,7 @@
+/**
+ * The hook with which all pages load data from the server. It polls, retries after transient errors, and loads again
+ * after each action of the user. An answer is the result of such a load, with its error and its progress.
+ */
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import { type RequestOptions, type ServerError, call, isTransient } from '../server/request.js'
 import { Store } from '../store.js'
@@ -38,7 +42,7 @@ interface State<Result> {
 const slowAnswerMs = 30_000
 const retryMsMin = 500
 const retryMsMax = 10_000
-/** After a costly answer, the pause is so many times as long as its request, up to a bound. */
+/** With `isCostly`, the pause is this many times as long as the last request took, up to a bound. */
 const pausePerCostMs = 20
 const costlyPauseMsMax = 30_000
 
@@ -57,31 +61,31 @@ export function useAnswer<Result>(
   path: string | undefined,
   { everyMs, isCostly, version, ignoresActions, load = call }: AnswerOptions<Result> = {},
 ): Answer<Result> {
-  const [known, setKnown] = useState<State<Result>>({ isLoading: false })
-  const [asked, setAsked] = useState(0)
+  const [current, setCurrent] = useState<State<Result>>({ isLoading: false })
+  const [reloads, setReloads] = useState(0)
   const actions = actionCount.use()
-  const askedVersion = useRef(version)
+  const loadedVersion = useRef(version)
   // The page must not show the answer for another path, and the first rendering comes before the effect.
   const ofPath = (state: State<Result>): State<Result> =>
     state.path === path ? state : { isLoading: path !== undefined }
   useEffect(() => {
-    askedVersion.current = version
+    loadedVersion.current = version
     if (path === undefined) {
-      setKnown({ isLoading: false })
+      setCurrent({ isLoading: false })
       return undefined
     }
     const ending = new AbortController()
     const { signal } = ending
-    setKnown((before) => ({ ...ofPath(before), path, isLoading: true }))
+    setCurrent((before) => ({ ...ofPath(before), path, isLoading: true }))
     const beganMs = performance.now()
     load(path, { signal }).then(
       (result) => {
         const tookMs = performance.now() - beganMs
-        if (!signal.aborted) setKnown({ path, result, tookMs, isLoading: false })
+        if (!signal.aborted) setCurrent({ path, result, tookMs, isLoading: false })
       },
       (error: ServerError) => {
         if (signal.aborted) return
-        setKnown(({ result, failures = 0 }) => ({
+        setCurrent(({ result, failures = 0 }) => ({
           path,
           error,
           isLoading: false,
@@ -92,14 +96,14 @@ export function useAnswer<Result>(
     return () => {
       ending.abort()
     }
-  }, [path, asked, ignoresActions ? 0 : actions])
+  }, [path, reloads, ignoresActions ? 0 : actions])
   const reload = useCallback(() => {
-    setAsked((count) => count + 1)
+    setReloads((count) => count + 1)
   }, [])
-  const { result, error, failures, tookMs = 0, isLoading } = ofPath(known)
+  const { result, error, failures, tookMs = 0, isLoading } = ofPath(current)
   useEffect(() => {
-    if (!isLoading && askedVersion.current !== version) reload()
-  }, [version, known])
+    if (!isLoading && loadedVersion.current !== version) reload()
+  }, [version, current])
   const retryMs = failures && Math.min(retryMsMin * 2 ** failures, retryMsMax, everyMs ?? Infinity)
   const restMs = isCostly ? Math.min(tookMs * pausePerCostMs, costlyPauseMsMax) : 0
   const pauseMs = retryMs ?? (everyMs && Math.max(everyMs, restMs))
@@ -107,7 +111,7 @@ export function useAnswer<Result>(
   return { result, problem: error?.message, isLoading, reload }
 }
 
-/** A hidden tab rests, and catches up when it is shown. */
+/** A hidden tab does not poll, and loads at once when it is shown. */
 function useRepetition(repeat: () => void, everyMs: number | undefined): void {
   useEffect(() => {
     if (everyMs === undefined) return undefined

@@ -13,7 +13,10 @@ import { may } from '../server/rights.js'
 
 type Projections = Awaited<ReturnType<CursorCatalog['projections']>>
 
-/** The projection or the journal that a cursor belongs to. It is null if there is none, and undefined while that is unknown. */
+/**
+ * The manager of a cursor is the projection or the workflow journal that it belongs to. It is null if there is none,
+ * and undefined while that is unknown.
+ */
 export function useManager(cursor: CursorName): CursorManager | null | undefined {
   const mayBe = mayBeManaged(cursor.consumer)
   const { result } = useAnswer(mayBe ? keyOf(cursor) : undefined, {

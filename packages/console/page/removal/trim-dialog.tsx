@@ -42,7 +42,7 @@ interface Trimmed {
 export function TrimDialog({ topic }: { topic: string }): JSX.Element {
   const description = useDescription(topic).result
   const [text, setText] = useState('')
-  const now = nanoseconds(new Date()) + (useAnswer('lead', { load: leadOfLog }).result ?? 0n)
+  const now = nanoseconds(new Date()) + (useAnswer('lead', { load: clockOffsetOfLog }).result ?? 0n)
   const parsed = text.trim() === '' ? undefined : parseEnd(text, now, description?.last.sequence)
   const position = parsed && 'value' in parsed ? parsed.value : undefined
   const preview = usePreview(position, (end, options) => previewTrim(topic, end, options))
@@ -82,7 +82,7 @@ export function TrimDialog({ topic }: { topic: string }): JSX.Element {
 }
 
 /** How far the clock of the log is ahead of the browser's. */
-async function leadOfLog(_key: string, options: RequestOptions): Promise<bigint> {
+async function clockOffsetOfLog(_key: string, options: RequestOptions): Promise<bigint> {
   return (await logNow(options)) - nanoseconds(new Date())
 }
 
@@ -114,7 +114,7 @@ function endOf({ count, deadLetterCount, time, beforeId }: Trim): string | undef
   return count + deadLetterCount === 0 ? undefined : (time ?? idText(beforeId))
 }
 
-/** `manager` is undefined until the page knows it. */
+/** `manager` is the projection or workflow journal that the holder belongs to. It is undefined while it loads. */
 function holdAdvice(holder: string | undefined, manager: CursorManager | null | undefined): string {
   if (holder === undefined || holder === hiddenHolder || manager === undefined) return ''
   return manager?.refuses.includes('release')

@@ -1,4 +1,7 @@
-/** The answers of the server, as docs/3-connect/api.md describes them. Ids are text, because they are too large for numbers. */
+/**
+ * The responses of the server, as docs/3-connect/api.md describes them. Ids are text, because they are too large for
+ * numbers.
+ */
 
 export interface EventPlace {
   readonly id: string

@@ -1,4 +1,4 @@
-/** What the leader knows of a consumer. */
+/** The work of a consumer: its workers, and its running, delayed and waiting jobs. In a cluster, the leader has it. */
 import type { Cursor, EventReference, Limit, LimitNumbers } from './answers.js'
 import { pathOf } from './path.js'
 

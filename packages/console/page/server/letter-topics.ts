@@ -8,7 +8,7 @@ import { may } from './rights.js'
 
 const pageSize = 1000
 
-/** Whether each of the consumer's topics has its own dead-letter topic, and it may have more than one. */
+/** Whether the consumer reads several topics, and its dead letters go to the `TOPIC/dead-letters` of each. */
 export function hasSpreadLetters(cursor: Cursor): boolean {
   return isOverSeveral(cursor) && cursor.lastDeadLetter?.topic.endsWith(lettersEnd) === true
 }

@@ -1,8 +1,8 @@
-/** The order of time: events sort by their time, and then by their id. */
+/** The console sorts events by their time, and then by their id. A place is such a pair of a time and an id. */
 import { textOfPeriodEvent } from '@goethe/core/internal'
 import { timeOfId } from './ids.js'
 
-/** A place in that order, such as that of an event. */
+/** A position in that order, such as that of an event. */
 export interface Place {
   readonly id: string
   readonly time: string
@@ -21,14 +21,14 @@ export function placeAfter({ id, time }: Place): Place {
   return { id: String(BigInt(id) + 1n), time }
 }
 
-/** The `from` with which a period has the events from a place on, or those before it. */
+/** The `from` with which a read by time has the events from a place on, or those before it. */
 export function startAt({ id, time }: Place, isForwards: boolean): string {
   const behind = BigInt(id) - (isForwards && id !== '0' ? 1n : 0n)
   const text = textOfPeriodEvent({ id: behind, time: new Date(time) })
   return `${isForwards ? 'after' : 'before'}:${text}`
 }
 
-/** When the log has received an event that is out of order; undefined for all others. */
+/** The arrival time of an event whose own time differs from it; undefined for all others. */
 export function receiptOf({ id, time }: Place): string | undefined {
   const received = timeOfId(id)
   return received === time ? undefined : received

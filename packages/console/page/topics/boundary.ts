@@ -1,4 +1,8 @@
-/** Turns a typed position into a place in the order of time, which means the same in both directions and in all topics. */
+/**
+ * Turns a position that the user has typed into a place, which means the same in both directions and in all topics. A
+ * place is a time and an id, the two keys by which the console sorts events. A late event is one whose own time differs
+ * from its arrival, so that its id does not tell its time.
+ */
 import { futureTimeMsMax, isTimePosition, positionOfText, timeMin } from '@goethe/core/internal'
 import type { Selector } from '../parts/selector.js'
 import { mistakeText } from '../parts/typed-values.js'
@@ -12,9 +16,12 @@ import { type RequestOptions, call } from '../server/request.js'
 export interface Boundary {
   /** The events before the position come before this place. */
   readonly place: Place
-  /** The same as `since` or `until`, in UNIX nanoseconds. They cannot tell apart late events of one millisecond. */
+  /**
+   * The place as a value for `since` or `until`, in UNIX nanoseconds. It cannot tell apart the late events of one
+   * millisecond.
+   */
   readonly bound: bigint
-  /** True for the place of such an event. */
+  /** True for the place of a late event. */
   readonly isLate?: boolean
   /** 'end' stands for the end of the log, or a position beyond it. */
   readonly kind: 'time' | 'event' | 'end'

@@ -26,7 +26,10 @@ export interface EventFilter extends EventChoice {
 export interface Period {
   readonly since?: string | undefined
   readonly until?: string | undefined
-  /** The server cannot tell apart late events of one millisecond. Its period then has them all, and these places narrow it. */
+  /**
+   * `since` and `until` cannot tell apart events that have arrived late and share a millisecond. The period then
+   * includes all of those, and the page narrows it by these pairs of a time and an id.
+   */
   readonly sincePlace?: Place | undefined
   readonly untilPlace?: Place | undefined
 }
@@ -66,7 +69,7 @@ function positionIn(text = ''): string | undefined {
 export function eventsPath(read: EventRead, limit: number): string {
   const { prefix, type, tags, since, until, start, end, expired, order } = read
   const reverse = order === 'newest' || undefined
-  return pathOf(partsOf(read), {
+  return pathOf(pathPartsOf(read), {
     prefix,
     type,
     tag: tags,
@@ -83,9 +86,9 @@ export function eventsPath(read: EventRead, limit: number): string {
 /** The path that follows new events. */
 export function livePath(choice: EventChoice, from: string): string {
   const { prefix, type, tags } = choice
-  return pathOf(partsOf(choice), { prefix, type, tag: tags, from, follow: true })
+  return pathOf(pathPartsOf(choice), { prefix, type, tag: tags, from, follow: true })
 }
 
-function partsOf({ topic }: Selector): string[] {
+function pathPartsOf({ topic }: Selector): string[] {
   return topic === undefined ? ['v1', 'events'] : ['v1', 'topics', topic, 'events']
 }

@@ -1,4 +1,7 @@
-/** Pages of events by time, in both directions. A page ends at a boundary: a place that only the later events reach. */
+/**
+ * Reads pages of events by time, in both directions. Events sort by their time and then their id, and such a pair is a
+ * place. Two pages meet at a boundary: the events at or after that place belong to the later page.
+ */
 import { idOrTimeOfText } from '@goethe/core/internal'
 import type { StoredEvent } from '../server/answers.js'
 import { type Place, comparePlaces, placeAfter, startAt } from '../server/places.js'
@@ -24,7 +27,7 @@ export interface Page {
   readonly marked?: StoredEvent | undefined
   /** Why the marked event is not at the position. */
   readonly note?: string | undefined
-  /** True if it begins where an earlier page began, and not where the address says. */
+  /** True if the page keeps its former first row because the user is reading it, whatever the address says. */
   readonly isHeld?: true
 }
 

@@ -1,4 +1,4 @@
-/** Bars that are narrower than the interval of the log's index. */
+/** Counts events for chart bars that are narrower than the interval of the log's time index. */
 import type { EventPlace } from '../server/answers.js'
 
 export interface Bar {

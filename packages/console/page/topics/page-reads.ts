@@ -1,4 +1,7 @@
-/** Finds the reads that give exactly the rows of a page, also after more events have arrived. */
+/**
+ * Finds the reads that give exactly the rows of a page, also after more events have arrived. The menu "Copy as" offers
+ * them as commands. A row is an 'own' event of the read, or a 'letter' that comes from a dead-letter topic.
+ */
 import { idText } from '../server/ids.js'
 import { beginOfTime } from '../server/places.js'
 import type { EventRead, LimitedRead } from './event-filter.js'
@@ -6,7 +9,7 @@ import type { Found } from './timeline.js'
 
 /** No single read has both the events of a tag and their dead letters. So those of each dead-letter topic follow the others. */
 export function readsOf(read: EventRead, found: readonly Found[]): LimitedRead[] {
-  // A time ago would move on. The start and the limit make it unnecessary.
+  // A relative time would mean other events later. The start and the limit select the rows without it.
   const [since = beginOfTime, until] = [read.since, read.until].map((time) =>
     /^(-|now)/.test(time ?? '') ? undefined : time,
   )

@@ -1,3 +1,8 @@
+/**
+ * Turns the fields From and To into the `since` and `until` of a read. Those cannot tell apart events that have arrived
+ * late and share a millisecond. So for such an event (`isLate`), the period also gets its exact place: its time and its
+ * id.
+ */
 import { type Answer, useAnswer } from '../parts/use-answer.js'
 import { idText } from '../server/ids.js'
 import { comparePlaces } from '../server/places.js'
@@ -24,7 +29,7 @@ async function loadPeriod(filter: EventFilter, options: RequestOptions): Promise
   return { ...(first && sinceOf(first, from!)), ...(end && untilOf(end, to!)) }
 }
 
-/** A time ago counts from the server's clock, and stays relative in a copied command. */
+/** A relative time counts from the server's clock, and stays relative in a copied command. */
 function sinceOf({ kind, bound, place, isLate }: Boundary, text: string): Period {
   return { since: kind === 'time' ? text : idText(bound), ...(isLate && { sincePlace: place }) }
 }

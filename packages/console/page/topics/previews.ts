@@ -8,7 +8,7 @@ const previewLength = 300
 /** A payload of this length fits into its cell. */
 const fittingLength = 80
 const comparedLength = 4000
-/** So much stays of a stretch that all payloads have, which often shows the name of its field. */
+/** This many characters stay of a text that all payloads share. They often show the name of its field. */
 const keptLength = 10
 
 /** The beginning of a payload. */

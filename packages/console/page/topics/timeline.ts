@@ -14,7 +14,10 @@ const letterTopicsMax = 50
 
 export interface Found {
   readonly event: StoredEvent
-  /** The read itself has its 'own' events. The dead-letter topics have their 'letters', and 'others' that the page leaves out. */
+  /**
+   * An 'own' event comes from the read itself. The rest come from dead-letter topics: a 'letter' belongs to the chosen
+   * topics, and an 'other' does not, so the page leaves it out.
+   */
   readonly kind: 'own' | 'letter' | 'other'
 }
 
@@ -57,7 +60,10 @@ export function rowsOf(found: readonly Found[]): StoredEvent[] {
   return found.flatMap(({ event, kind }) => (kind === 'other' ? [] : event))
 }
 
-/** No index finds dead letters, but a cursor tells where its last one is. Its others may lie beside their `events`. */
+/**
+ * The topics that may have dead letters. No index finds those, but a cursor names the topic of its last one. A consumer
+ * of several topics may have more in the `TOPIC/dead-letters` of each of the `events`.
+ */
 function letterTopics(cursors: CursorList['cursors'], events: readonly StoredEvent[]): string[] {
   const topics = cursors.flatMap(({ topic, consumer, lastDeadLetter }) =>
     consumer === replayConsumer ? topic : (lastDeadLetter?.topic ?? []),

@@ -100,7 +100,9 @@ const barCount = 24
 /** The widest bucket that the server counts. */
 const bucketMsMax = 366 * 86_400_000
 
-/** A row on the screen asks again with each new `list`. So the others cost nothing, and neither does an outage. */
+/**
+ * A row loads its topic again with each new `list`, but only while it is on the screen. An outage brings no new list.
+ */
 function TopicRow({ topic, list }: { topic: string; list: Names | undefined }): JSX.Element {
   zone.use()
   const { ref, isVisible } = useVisibility()

@@ -24,7 +24,7 @@ interface Chart extends Partial<Bars> {
   readonly isForcedToUtc: boolean
 }
 
-/** With a wider interval of its index, the server counts only in UTC. */
+/** With a wider interval of its time index, the server counts only in UTC. */
 const zonedIndexMsMax = 3_600_000
 
 /** To count within an interval of its index, the server reads the events. */
@@ -33,7 +33,7 @@ const countedEventsMax = 20_000
 /** An id of the year 2116. */
 const unusedId = 2n ** 62n
 
-/** Counts events over time: by the log's index, or more finely for a short span. */
+/** Counts events over time: by the log's time index, or more finely for a short span. */
 export function useBars(range: ChartRange, version: string | undefined): Chart {
   const chosenZone = zone.use()
   const timeZone = indexInterval.value > zonedIndexMsMax ? 'UTC' : chosenZone
@@ -81,7 +81,10 @@ async function loadBars(
   return { bars: await countedBars({ beginMs, endMs, widthMs }, count), barMs: widthMs }
 }
 
-/** A period refuses to continue after an unknown id only if its topic has events out of order. */
+/**
+ * Tells whether the topic's events are in the order of their times. A read by time refuses to continue after an unknown
+ * id only if they are not.
+ */
 async function isInOrder(pageAfterUnusedId: Promise<unknown>): Promise<boolean> {
   try {
     await pageAfterUnusedId

@@ -1,3 +1,8 @@
+/**
+ * Loads the page of events that the address names. The parameter `page` has a boundary between two pages, as a time and
+ * an id, and says whether the page lies above or below it in the table. While the user reads a page, it keeps its first
+ * row.
+ */
 import { useEffect, useRef } from 'preact/hooks'
 import { changeQuery, replaceQuery, route } from '../parts/route.js'
 import { type Answer, useAnswer } from '../parts/use-answer.js'
@@ -6,7 +11,7 @@ import type { RequestOptions } from '../server/request.js'
 import type { EventRead } from './event-filter.js'
 import { type Page, type Side, readPage, readPageAt, rereadPage } from './event-pages.js'
 
-interface Turn {
+interface PageParameter {
   readonly side: Side
   readonly boundary: Place
 }
@@ -17,12 +22,12 @@ export function usePage(
   at: string | undefined,
   { version, isReading }: { version: string | undefined; isReading: boolean },
 ): Answer<Page> {
-  const turn = turnOf(route.use().query['page'])
+  const wanted = parsePageParameter(route.use().query['page'])
   const beingRead = useRef<Page | undefined>(undefined)
-  const answer = useAnswer(read && JSON.stringify([read, at, turn]), {
+  const answer = useAnswer(read && JSON.stringify([read, at, wanted]), {
     async load(_key, options) {
       // The user may begin to read during this request.
-      const page = await loadPage(read!, at, turn, options)
+      const page = await loadPage(read!, at, wanted, options)
       return beingRead.current?.found[0] ? rereadPage(read!, beingRead.current, options) : page
     },
     version,
@@ -34,7 +39,7 @@ export function usePage(
   }, [result, isReading])
   // Only without a boundary does the first page follow new events.
   const isFirst =
-    at === undefined && turn?.side === 'above' && result !== undefined && !result.above
+    at === undefined && wanted?.side === 'above' && result !== undefined && !result.above
   useEffect(() => {
     if (isFirst) replaceQuery({ page: undefined })
   }, [isFirst])
@@ -46,7 +51,7 @@ export function turnTo(side: Side, { id, time }: Place): void {
   changeQuery({ page: `${side}_${id}_${Date.parse(time)}` })
 }
 
-function turnOf(text = ''): Turn | undefined {
+function parsePageParameter(text = ''): PageParameter | undefined {
   const [, side, id, ms] = /^(above|below)_(\d{1,20})_(-?\d{1,15})$/.exec(text) ?? []
   if (id === undefined) return undefined
   return { side: side as Side, boundary: { id, time: new Date(Number(ms)).toISOString() } }
@@ -55,12 +60,12 @@ function turnOf(text = ''): Turn | undefined {
 async function loadPage(
   read: EventRead,
   at: string | undefined,
-  turn: Turn | undefined,
+  wanted: PageParameter | undefined,
   options: RequestOptions,
 ): Promise<Page> {
-  if (at !== undefined && turn === undefined) return readPageAt(read, at, options)
+  if (at !== undefined && wanted === undefined) return readPageAt(read, at, options)
   const [page, around] = await Promise.all([
-    readPage(read, turn?.side ?? 'below', turn?.boundary, options),
+    readPage(read, wanted?.side ?? 'below', wanted?.boundary, options),
     at === undefined ? undefined : readPageAt(read, at, options),
   ])
   return { ...page, marked: around?.marked }

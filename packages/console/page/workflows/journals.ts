@@ -1,4 +1,4 @@
-/** The topics that store runs, and the way to their runs. */
+/** The topics that store runs, and the client that reads and changes their runs. Its script loads on first use. */
 import type { WorkflowRuns } from '@goethe/workflows'
 import { useEffect } from 'preact/hooks'
 import type { Outcome } from '../parts/outcome.js'
@@ -22,16 +22,19 @@ const journalCursors = ['executor', 'keeper']
 /** The journals that the user may read. Undefined before the first search. */
 export const journals = new Store<readonly string[] | undefined>(undefined)
 
-/** Searches the journals again on each page, and each minute. Without a `place`, nobody is logged in. */
-export function useJournals(place: string | undefined): readonly string[] | undefined {
-  useAnswer(place, {
+/**
+ * Searches the journals again on each page, and each minute. `section` names the page, and is undefined before the
+ * login.
+ */
+export function useJournals(section: string | undefined): readonly string[] | undefined {
+  useAnswer(section, {
     load: (_key, options) => findJournals(options),
     everyMs: refreshMs,
     ignoresActions: true,
   })
   useEffect(() => {
-    if (place === undefined) journals.set(undefined)
-  }, [place])
+    if (section === undefined) journals.set(undefined)
+  }, [section])
   return journals.use()
 }
 

@@ -1,4 +1,8 @@
-/** Counts the runs that have failed lately. Nobody can discard a failed run, so older ones would be trouble for days. Debts and held runs count at any age. */
+/**
+ * Counts the runs that have failed lately. Nobody can discard a failed run, so older ones would need attention for
+ * days. Two kinds count at any age: a stopped run with undos left (`owing`), and a run for which no worker has fitting
+ * code (`held`).
+ */
 import type { RunCounts } from '@goethe/workflows'
 import { useAnswer } from '../parts/use-answer.js'
 import { journals, runsOf } from './journals.js'

@@ -25,7 +25,7 @@ interface FailedRuns {
   /** The oldest failure comes first. */
   readonly ids: string[]
   /** The runs that have gone on after their failures. */
-  cleaned: number
+  cleanedUp: number
   /** The operations that these runs ran after their failures, without counters. */
   readonly cleanUps: Set<string>
   children: number
@@ -64,7 +64,7 @@ function RetryAllDialog(props: DialogProps): JSX.Element {
     load: (_, { signal }) => failedRuns(props, signal),
     ignoresActions: true,
   })
-  const { ids = [], cleaned = 0, cleanUps = [], children = 0, undone = 0 } = result ?? {}
+  const { ids = [], cleanedUp = 0, cleanUps = [], children = 0, undone = 0 } = result ?? {}
   const isOpen = useRef(true)
   useEffect(() => () => (isOpen.current = false), [])
   async function retry(): Promise<Outcome> {
@@ -89,9 +89,9 @@ function RetryAllDialog(props: DialogProps): JSX.Element {
       onAction={retry}
     >
       <p>A worker continues each run at the operation that failed. All other results stay.</p>
-      {cleaned > 0 && (
+      {cleanedUp > 0 && (
         <p class="notice">
-          After the failure, {plural(cleaned, 'run')} ran{' '}
+          After the failure, {plural(cleanedUp, 'run')} ran{' '}
           <b class="name">{[...cleanUps].slice(0, namedOperationsMax).join(', ')}</b>. Such a run
           may stay failed or stop, until you force it on its own page.
         </p>
@@ -113,7 +113,7 @@ async function failedRuns(
   signal?: AbortSignal,
 ): Promise<FailedRuns> {
   const journal = await runsOf(topic)
-  const found: FailedRuns = { ids: [], cleaned: 0, cleanUps: new Set(), children: 0, undone: 0 }
+  const found: FailedRuns = { ids: [], cleanedUp: 0, cleanUps: new Set(), children: 0, undone: 0 }
   let after: string | undefined
   do {
     const page = await journal.list({ state: 'failed', workflow, tag, after })
@@ -123,7 +123,7 @@ async function failedRuns(
       else if (run?.parent !== undefined && !run.isUndoing) found.children++
       else if (run !== undefined && !run.isErased) {
         found.ids.unshift(run.id)
-        if (run.afterFailure !== undefined) found.cleaned++
+        if (run.afterFailure !== undefined) found.cleanedUp++
         for (const { name } of run.afterFailure ?? [])
           found.cleanUps.add(name.replace(/~\d+$/u, ''))
       }

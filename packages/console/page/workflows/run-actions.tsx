@@ -13,7 +13,10 @@ interface RunActionsProps {
   readonly run: RunDescription
 }
 
-/** The message of a stop or a hold says whether `force` overrules it. */
+/**
+ * A run is held while no worker has code that fits it. The message of a stopped or held run has these words if `force`
+ * can continue it.
+ */
 const adviceToForce = "with 'force'"
 
 /** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both, and so does a held one that `force` can continue. */

@@ -46,7 +46,7 @@ export function StateBadge({ state }: { state: State }): JSX.Element {
   return <span class={`badge state ${tones[state]}`}>{capitalized(state)}</span>
 }
 
-/** 'Running' must not claim work that nobody does. */
+/** `standstill` says why no worker goes on. A run without a worker must not appear as 'Running'. */
 export function shownStateOf(run: RunStatus, standstill: Standstill | undefined): State {
   if (run.heldBecause !== undefined) return 'held'
   if (run.isOwing) return 'owes undos'

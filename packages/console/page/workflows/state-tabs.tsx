@@ -5,7 +5,10 @@ import { type Answer, useAnswer } from '../parts/use-answer.js'
 import { runsOf } from './journals.js'
 import { capitalized } from './run-parts.js'
 
-/** The runs that owe undos are also among the failed ones, and the held runs among the running ones. */
+/**
+ * 'owing' has the stopped runs with undos left, which also count as failed. 'held' has the runs for which no worker has
+ * fitting code, which also count as running.
+ */
 type Tab = RunStateName | 'owing' | 'held'
 
 interface TabCounts {
