@@ -69,7 +69,10 @@ function lockFile(
   return { lock: new LockedDirectory(directory, file, identity, system) }
 }
 
-/** Without the addon, the owner may have a lock of `fcntl` on the file. So a refusal must not open and close it. */
+/**
+ * Without the native addon, the holder may have locked the file with `fcntl`, and closing any descriptor would drop
+ * that lock. So this does not open a file that this process already holds.
+ */
 function openUnlessHeld(path: string, open: () => number, appends: boolean): number | undefined {
   return heldFiles().has(identityAt(path) ?? '') ? undefined : openAlone(path, open, appends)
 }
@@ -79,6 +82,7 @@ class LockedDirectory implements DirectoryLock {
   readonly #file: number
   readonly #identity: string
   readonly #system: SystemLock
+  /** Without the native addon, a descriptor that makes the lock end with this thread. */
   readonly #tie: number | undefined
   #isReleased = false
 
@@ -107,7 +111,7 @@ class LockedDirectory implements DirectoryLock {
   }
 }
 
-/** A path through /proc into a container has no such form. */
+/** Resolves links, or returns the path unchanged if that fails, as for a path through /proc into a container. */
 function withoutLinks(directory: string): string {
   try {
     return realpathSync.native(directory)

@@ -1,10 +1,11 @@
 /**
- * Keeps the threads of a process apart without the addon. They share no memory, but they share their descriptors, which
- * Linux lists. A thread has the lock while it has the lock file open for appending. It opens the file first and then
- * looks for other descriptors, so of two threads at least one sees the other.
+ * Keeps two threads of a process from locking the same directory if the native addon for file locks is missing. They
+ * share no memory, but they share their descriptors, which Linux lists. A thread has the lock while it has the lock
+ * file open for appending. It opens the file first and then looks for other descriptors, so of two threads at least one
+ * sees the other.
  *
  * Bun does not close the descriptors of a thread that ends. So the holder also opens a file of /proc whose path names
- * both its thread and its descriptor. If that path is gone, the descriptor no longer counts.
+ * both its thread and its descriptor. That file is called a tie. If its path is gone, the descriptor no longer counts.
  */
 import {
   closeSync,

@@ -47,8 +47,8 @@ class NativeLock implements SystemLock {
 }
 
 /**
- * Used without the addon. Then `heldFiles` and `other-threads.ts` prevent a second lock, but only
- * within this process.
+ * Used without the addon. A second lock is then prevented only within this process, by the checks of
+ * `lock-directory.ts`.
  */
 const noLock: SystemLock = { take: () => true, release: () => undefined }
 
