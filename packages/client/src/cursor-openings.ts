@@ -1,6 +1,8 @@
 /**
- * Makes the takeover of a cursor cheap for a program that polls. Its request names the session of the last one, which the
- * server can keep without a write. It also asks for the first events, which saves a round trip. A server may ignore both.
+ * Makes the takeover of a cursor cheap for a program that polls. Each read of a cursor begins with a takeover, the call
+ * OpenCursor, in which the server issues a session: a fencing token for the commits that follow. Here the request names
+ * the previous session, which the server can keep without a write. It also asks for the first events, which saves a
+ * round trip. A server may ignore both.
  */
 import { type ReadPage, type Send, eventLogMethods, type messages } from '@goethe/protocol'
 
@@ -50,7 +52,7 @@ export class CursorOpenings {
     const read: WaitingRead = (this.#read = { limit })
     try {
       const { id } = await takeOver()
-      // A cursor with a future start begins behind its position.
+      // A cursor whose start lies in the future begins later than its stored position, so the page does not fit.
       const page = read.opened?.id === id ? read.opened.page : undefined
       const isChecked = page !== undefined && read.opened!.pageIsChecked
       return { id, page: page && readPages.response.decode(page)[0], isChecked }

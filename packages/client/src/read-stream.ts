@@ -21,7 +21,7 @@ interface ReadStreamOptions {
 }
 
 /** Time for a server to end a stream after its reader has left. */
-const farewellMs = 5000
+const endTimeoutMs = 5000
 
 export class ReadStream {
   readonly #call: ClientDuplexStream<messages.ReadRequest, ReadMessage>
@@ -108,7 +108,7 @@ export class ReadStream {
     }
     call.on('readable', discard)
     discard()
-    const stopTimer = this.#clock.setTimer(() => call.cancel(), farewellMs, 'background')
+    const stopTimer = this.#clock.setTimer(() => call.cancel(), endTimeoutMs, 'background')
     call.once('status', stopTimer)
   }
 }

@@ -32,7 +32,10 @@ export function remoteCursor(
   return new CursorShell(topics, consumer, options, open, holds, owner)
 }
 
-/** The shell moves a cursor to a time with `begin` or `saveStart`. A call without a time must go out at once, to keep its order. */
+/**
+ * `CursorShell` moves a cursor to a time with `begin` or `saveStart`, and this converts that time for the server. A
+ * call without a time must go out at once, to keep its order.
+ */
 function withTimeStarts(
   transport: CursorTransport,
   { selector }: CheckedCursor,

@@ -1,6 +1,8 @@
 /**
- * The methods of a log on a server, as far as they do not depend on the protocol. Both clients inherit them. They
- * come as a mixin, because only the gRPC client is also an EventEmitter.
+ * The methods of a log on a server, as far as they do not depend on the protocol. Both clients inherit them. They come
+ * as a mixin, because only the gRPC client is also an EventEmitter. A star check catches a topic name that looks like a
+ * pattern, such as 'order-*', and `erasing` drops the cached states of `decide` and `fold` after a call that removes
+ * events.
  */
 import type {
   AppendAllOptions,

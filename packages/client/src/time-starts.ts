@@ -1,4 +1,7 @@
-/** Where the readers of a client begin if their start is a time; see core's `startOfTime`. */
+/**
+ * Finds where a live read, a cursor or a consumer of a client begins if its start is a time. All three go in the order
+ * of the log, so the time has to become an id.
+ */
 import type { BasicLogApi, Position, ReadOptions } from '@goethe/core'
 import {
   type CheckedTopics,
@@ -26,7 +29,10 @@ export class TimeStarts {
     this.#server = server
   }
 
-  /** A follower begins at an id, so that it finds the same place after a reconnect. Later appends come after that place. */
+  /**
+   * A read with `follow` begins at an id, so that it finds the same position after a reconnect. This client's appends
+   * wait until the end of the log is known, so that they come after that position.
+   */
   async idOf(topics: CheckedTopics, time: bigint, options: SearchOptions): Promise<bigint> {
     const openGate = this.#server.gate.delayAppends()
     const endId = await endOfTopics(this.#log, topics, options).finally(openGate)
@@ -34,8 +40,9 @@ export class TimeStarts {
   }
 
   /**
-   * What a cursor or a consumer sends as its start. The server finds the place of a time, because the caller may lack the
-   * permission to read. But one of release 0.14 would take the time for an id, so it gets the id of that place.
+   * What a cursor or a consumer sends as its start. The server finds the position of a time, because the caller may
+   * lack the permission to read. But a server of release 0.14 would take the time for an id, so it gets the id of that
+   * position.
    */
   async toSend<Start extends Position | undefined>(
     topics: CheckedTopics,

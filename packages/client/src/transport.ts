@@ -62,8 +62,9 @@ export interface EndableConsumer extends ConsumerShell {
 }
 
 /**
- * The requests of the log's operations. Each checks its arguments, and rejects instead of throwing. A list has one
- * page, `describe` lacks the span of times, and the times of a removal are exact.
+ * The requests of the log's operations. Each checks its arguments, and rejects instead of throwing. They do less than
+ * the log's methods: a list returns one page, `describe` may lack the earliest and the latest time, and the caller must
+ * have turned the relative times of a removal into absolute ones.
  */
 export interface Operations extends Pick<
   BasicLogApi,

@@ -1,5 +1,7 @@
 /**
- * Tells what an error means for the appends that were sent, and creates the client's own errors.
+ * Tells what an error means for the appends that were sent, and creates the client's own errors. A group is the appends
+ * of several callers that were sent as one. A producer is a name under which the client numbers its appends, so that
+ * the server recognizes a repeated one.
  */
 import { GoetheError, type GoetheErrorCode } from '@goethe/core'
 import { isError } from '@goethe/core/internal'
@@ -81,7 +83,8 @@ export function unknownOutcome(cause: unknown): GoetheError {
 
 /**
  * True if a refusal proves that no earlier attempt was stored either. The server looks for such an attempt before it
- * checks a condition, but after it checks rights, room, sizes and times. These can change between two attempts.
+ * checks a condition, but after it checks permissions, disk space, sizes and times. These can change between two
+ * attempts.
  */
 export function isOfAllAttempts({ code }: GoetheError): boolean {
   return code === 'GOETHE_CONFLICT'

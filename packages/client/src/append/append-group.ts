@@ -1,4 +1,8 @@
-/** An append as the client sends it: from one caller, or from several callers to one topic. */
+/**
+ * A group is an append as the client sends it: from one caller, or batched from several callers to one topic. Each
+ * caller is a member, and gets its own share of the receipt. A lane is the queue of groups for one topic, and a part is
+ * an append to one topic.
+ */
 import { GoetheError } from '@goethe/core'
 import {
   AppendReceipt,
@@ -93,6 +97,7 @@ export class Group {
   /** What each caller schedules and unschedules, if the group does that. */
   #changes: Map<Member, ScheduleChanges> | undefined
   readonly #counter: CallerCount
+  /** True if the appends of further callers may join the group. */
   readonly gathers: boolean
   bytes: number
   /** Time at which the client gives up, on the connection's clock in milliseconds. */
@@ -103,7 +108,7 @@ export class Group {
   sends = 0
   /** The last refusal. */
   refusal: GoetheError | undefined
-  /** Number of groups that must be sent first, because they share a topic with it, or also have a time. */
+  /** Number of groups that must be sent first, because they share a topic with it, or because both have a time. */
   waitsFor = 0
   /** The groups that wait for this one. */
   followers: Group[] | undefined

@@ -1,11 +1,11 @@
 /**
- * The appends to one topic, in order. Appends without conditions are batched into groups, and the
- * server handles each group as one append. The events of a group have consecutive ids, and each
- * caller gets its own part of them.
+ * A lane is the queue of the appends to one topic. Appends without conditions are batched into groups, and the server
+ * handles each group as one append. The events of a group have consecutive ids, and each caller gets its own part of
+ * them.
  *
- * So that a retried group is not appended twice, it carries a producer's sequence. A lane has as
- * many producers as groups in flight. With a single producer, one refused group would make the
- * server refuse all later ones.
+ * So that a retried group is not appended twice, it carries the name of a producer and a sequence number, by which the
+ * server recognizes it. A lane has as many producers as groups in flight. With a single producer, one refused group
+ * would make the server refuse all later ones.
  */
 import type { ScheduleChanges } from '@goethe/core/internal'
 import { type StreamedAppend, hasOwnFields } from '@goethe/protocol'
@@ -48,8 +48,8 @@ export class AppendLane implements Lane {
   /** The largest payload that the server has accepted. */
   #acceptedBytes = 0
   /**
-   * A group in flight that the server may refuse for one of its callers. Nothing follows it until then, because that
-   * would overtake the other callers.
+   * A group in flight that the server may refuse because of one of its callers. The others would then be sent again, so
+   * nothing follows the group until its response, or it would overtake them.
    */
   barrier: Group | undefined
   /** True while the queue lists this lane as ready to send; set by the queue. */

@@ -1,7 +1,8 @@
 /**
- * Appends that are not sent yet, in one lane for each topic. Lanes that may send take turns, so
- * that a busy topic does not block the others. Only appends with a time keep their order across all
- * lanes, because the log would give an overtaken one a later time.
+ * Appends that are not sent yet, in one lane (a queue) for each topic. A lane holds groups, which are the appends of
+ * one or more callers that are sent as one. Lanes that may send are served round-robin, so that a busy topic does not
+ * block the others. Only appends with a time keep their order across all lanes, because the log would give an overtaken
+ * one a later time.
  */
 import type { GoetheError } from '@goethe/core'
 import type { StreamedAppend } from '@goethe/protocol'
@@ -27,7 +28,7 @@ export class AppendQueue implements CallerCount {
   readonly #lastOfSeveral = new Map<string, Group>()
   /** The last waiting append with a time. */
   #lastTimed: Group | undefined
-  #lanesMade = 0
+  #laneCount = 0
   #lanesMax = idleLanesMax
   /** Lanes with a group that may be sent. */
   #ready = new Fifo<Lane>()
@@ -49,7 +50,7 @@ export class AppendQueue implements CallerCount {
       follow(member.group!, this.#lastTimed)
       this.#lastTimed = member.group
     }
-    this.#list(lane)
+    this.#enqueueIfReady(lane)
   }
 
   /** True if a group may be sent. */
@@ -63,8 +64,8 @@ export class AppendQueue implements CallerCount {
       lane.listed = false
       if (!lane.ready) continue
       const group = lane.take()
-      if (group !== lane.barrier) this.#leave(group)
-      this.#list(lane)
+      if (group !== lane.barrier) this.#releaseFollowers(group)
+      this.#enqueueIfReady(lane)
       if (group.waiting > 0) return group
       this.settle(group, 'refused')
     }
@@ -73,9 +74,9 @@ export class AppendQueue implements CallerCount {
 
   /** Records that a taken group was answered, or never will be. */
   settle(group: Group, outcome: GroupOutcome): void {
-    if (group === group.lane.barrier) this.#leave(group)
+    if (group === group.lane.barrier) this.#releaseFollowers(group)
     group.lane.settle(group, outcome)
-    this.#list(group.lane)
+    this.#enqueueIfReady(group.lane)
   }
 
   /** Settles a group, and gives each of its callers an append of its own. */
@@ -89,9 +90,9 @@ export class AppendQueue implements CallerCount {
     for (const lane of this.#lanes.values()) {
       lane.expire(now, (group) => {
         group.reject(error())
-        this.#leave(group)
+        this.#releaseFollowers(group)
       })
-      this.#list(lane)
+      this.#enqueueIfReady(lane)
     }
   }
 
@@ -132,11 +133,11 @@ export class AppendQueue implements CallerCount {
   }
 
   /** Frees the groups that have waited for one that leaves the queue. */
-  #leave(group: Group): void {
+  #releaseFollowers(group: Group): void {
     const { part, followers } = group
     followers?.splice(0).forEach((follower) => {
       follower.waitsFor--
-      this.#list(follower.lane)
+      this.#enqueueIfReady(follower.lane)
     })
     if (group === this.#lastTimed) this.#lastTimed = undefined
     if (part.also === undefined) return
@@ -145,7 +146,7 @@ export class AppendQueue implements CallerCount {
     }
   }
 
-  #list(lane: Lane): void {
+  #enqueueIfReady(lane: Lane): void {
     if (lane.listed || !lane.ready) return
     lane.listed = true
     this.#ready.push(lane)
@@ -154,17 +155,17 @@ export class AppendQueue implements CallerCount {
   #lane(topic: string): AppendLane {
     const known = this.#lanes.get(topic)
     if (known !== undefined) return known
-    if (this.#lanes.size >= this.#lanesMax) this.#forget()
+    if (this.#lanes.size >= this.#lanesMax) this.#dropIdleLanes()
     // A new lane for the same topic must not reuse the producers of the earlier one.
     const producer =
-      this.#producer === undefined ? undefined : `${this.#producer}.${this.#lanesMade++}`
+      this.#producer === undefined ? undefined : `${this.#producer}.${this.#laneCount++}`
     const lane = new AppendLane(producer, this)
     this.#lanes.set(topic, lane)
     return lane
   }
 
   /** Drops idle lanes. The next check comes when there are twice as many lanes as remain. */
-  #forget(): void {
+  #dropIdleLanes(): void {
     for (const [topic, { idle }] of this.#lanes) if (idle) this.#lanes.delete(topic)
     this.#lanesMax = Math.max(idleLanesMax, 2 * this.#lanes.size)
   }

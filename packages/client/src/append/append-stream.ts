@@ -32,7 +32,7 @@ interface AppendStreamEvents {
 }
 
 /** Time for the server to end the stream after it has answered everything. */
-const farewellMs = 1000
+const endTimeoutMs = 1000
 
 export class AppendStream {
   /** How it ended; never rejects. */
@@ -122,7 +122,7 @@ export class AppendStream {
    * stops that timer.
    */
   end(kind?: 'background'): () => void {
-    this.#leave()
+    this.#stopAccepting()
     this.#isAwaited = kind !== 'background'
     this.noteCallers()
     this.#call.end()
@@ -130,7 +130,7 @@ export class AppendStream {
       () => {
         this.cancel()
       },
-      farewellMs,
+      endTimeoutMs,
       kind,
     )
   }
@@ -142,17 +142,17 @@ export class AppendStream {
     this.#refusal = this.#events.onOutcomes(outcomes)
     this.#askedAt = this.#events.isIdle() ? undefined : this.#answeredAt
     if (this.#refusal === undefined) return
-    this.#leave()
+    this.#stopAccepting()
     this.cancel()
   }
 
   #onEnd(error: GoetheError | undefined): StreamEnd {
-    this.#leave()
+    this.#stopAccepting()
     const refusal = this.#refusal
     return { answered: this.#answered && refusal === undefined, error: refusal ?? error }
   }
 
-  #leave(): void {
+  #stopAccepting(): void {
     this.#usable = false
     this.#stopIdling?.()
     this.#stopIdling = undefined

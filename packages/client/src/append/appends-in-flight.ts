@@ -41,8 +41,8 @@ export class AppendsInFlight {
   }
 
   /**
-   * Returns the next append that the current stream has not sent. Drops those without a waiting
-   * caller: a caller that was told that nothing was appended must stay right.
+   * Returns the next append that the current stream has not sent. Drops those without a waiting caller: it may have
+   * been told that nothing was appended, and that must stay true.
    */
   repeat(drop: (group: Group) => void): Group | undefined {
     for (;;) {
@@ -80,7 +80,7 @@ export class AppendsInFlight {
    * Drops appends without a waiting caller, while there is no stream that could bring their
    * answers.
    */
-  dropForsaken(drop: (group: Group) => void): void {
+  dropAbandoned(drop: (group: Group) => void): void {
     this.#groups.filter((group) => {
       if (group.waiting > 0) return true
       this.#bytes -= group.bytes

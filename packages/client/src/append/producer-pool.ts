@@ -1,6 +1,7 @@
 /**
- * The producers for a client's appends. Each append in flight has its own one, so that a refused
- * append does not make the server refuse the later ones.
+ * The producers for a client's appends. A producer is a name under which appends are numbered for each topic, so that
+ * the server recognizes a repeated one. Each append in flight has its own producer, so that a refused append does not
+ * make the server refuse the later ones.
  */
 import { type AppendPart, producerResultsMax } from '@goethe/core/internal'
 import type { GroupOutcome } from './append-group.js'

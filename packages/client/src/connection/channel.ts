@@ -22,7 +22,10 @@ loadHttp2()
 /** How many bytes the server can send before the client has read them. */
 const windowBytes = 4 * 1024 * 1024
 
-/** All that the server can send unasked: the window, and the heads of frames and calls, which it does not count. */
+/**
+ * All that the server can send unasked: the window, and the headers of frames and calls, which the window does not
+ * count.
+ */
 const readAheadBytes = 4 * windowBytes
 
 /** With `options.local`, the address is the path of a socket. */

@@ -27,8 +27,8 @@ const passing: ReadonlySet<GoetheErrorCode> = new Set([
   'GOETHE_WRITE_FAILED',
 ])
 
-/** Answers of a working server. If another one leads, the next answer will name it. */
-const answeredByTheLiving: ReadonlySet<GoetheErrorCode> = new Set([
+/** The temporary errors that come from a working server. If another one leads, the next answer will name it. */
+const fromWorkingServer: ReadonlySet<GoetheErrorCode> = new Set([
   'GOETHE_OUTCOME_UNKNOWN',
   'GOETHE_WRITE_FAILED',
 ])
@@ -55,7 +55,7 @@ export function isUndone({ code }: GoetheError): boolean {
 
 /** True if another connection may help. */
 export function isDisconnect({ code }: GoetheError): boolean {
-  return passing.has(code) && !answeredByTheLiving.has(code)
+  return passing.has(code) && !fromWorkingServer.has(code)
 }
 
 /**

@@ -52,7 +52,8 @@ export class HeartbeatWatch {
       if (call.readableLength > 0) silent = 0
       if (silent++ < silentIntervalsMax + (extraMs + nextBytes / bytesPerMsMin) / this.#intervalMs)
         return wait()
-      // A stream that has not begun may only wait for a place, so the other calls go on.
+      // A stream that has not begun may only be queued behind the connection's limit of concurrent calls, so the other
+      // calls go on.
       if (hasBegun) this.#connection.abandon(client, silenceError(), graceMs)
       call.cancel()
     }

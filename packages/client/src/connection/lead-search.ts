@@ -16,15 +16,15 @@ import { errorOf } from './failures.js'
 export const lateMs = 1000
 
 /** Timeout for connecting to one member, and then for its answer. */
-const answerMs = 1000
+const timeoutMs = 1000
 
 /**
  * Time between two rounds: at first, and later, when the cluster should have had a new leader for
  * some time.
  */
 const pauseMs = 500
-const patientPauseMs = 5000
-const hastyRounds = 15
+const slowPauseMs = 5000
+const fastRounds = 15
 
 export class LeadSearch {
   readonly #connection: CallContext
@@ -50,7 +50,7 @@ export class LeadSearch {
     addresses: readonly string[],
   ): Promise<string | undefined> {
     const { nowMs } = this.#connection.options
-    const isAnew = client !== this.#client || nowMs() > this.#nextAtMs + patientPauseMs
+    const isAnew = client !== this.#client || nowMs() > this.#nextAtMs + slowPauseMs
     if (isAnew && !this.#isAsking) {
       this.#client = client
       this.#rounds = 0
@@ -71,7 +71,7 @@ export class LeadSearch {
       return undefined
     } finally {
       this.#isAsking = false
-      this.#nextAtMs = nowMs() + (this.#rounds++ < hastyRounds ? pauseMs : patientPauseMs)
+      this.#nextAtMs = nowMs() + (this.#rounds++ < fastRounds ? pauseMs : slowPauseMs)
     }
   }
 
@@ -80,7 +80,7 @@ export class LeadSearch {
     const { options } = this.#connection
     const client = grpcClient(address, options)
     try {
-      const failure = await connected(client, answerMs, options)
+      const failure = await connected(client, timeoutMs, options)
       if (failure !== undefined) throw failure
       const lead = await this.#leadOf(client)
       if (lead !== undefined) return { address, lead }
@@ -93,10 +93,10 @@ export class LeadSearch {
     }
   }
 
-  /** Resolves with the member and its epoch if it leads and takes writes. */
+  /** Resolves with the member and its epoch, which together name one leadership, if it leads and takes writes. */
   async #leadOf(client: GrpcClient): Promise<string | undefined> {
     const connection = this.#connection
-    const deadline = connection.options.nowMs() + answerMs
+    const deadline = connection.options.nowMs() + timeoutMs
     const metadata = await connection.metadata(deadline)
     const request = create(messages.DescribeClusterRequestSchema)
     const method = clusterMethods.describeCluster

@@ -22,13 +22,13 @@ interface StreamEvents {
 const callsDefault = 100
 
 /** Streams on a connection before its server has told its limit; further streams wait for that. */
-const unheardMax = 1
+const streamsBeforeLimitMax = 1
 
 /**
  * Longest time to wait for the server's limit, because its answer may have to wait for the leader
  * of a cluster.
  */
-const hearingMs = 2000
+const limitWaitMs = 2000
 
 /** Maximum number of additional connections for streams. */
 const connectionsMax = 100
@@ -39,7 +39,7 @@ const idleMs = 10_000
 export class StreamPlaces {
   readonly #connection: CallContext
   readonly #open: () => Promise<GrpcClient | Error>
-  readonly #loads = new WeakMap<GrpcClient, Load>()
+  readonly #usages = new WeakMap<GrpcClient, StreamUsage>()
   #others: GrpcClient[] = []
   #opening: Promise<GrpcClient | Error> | undefined
 
@@ -63,13 +63,20 @@ export class StreamPlaces {
       const main = await connection.acquire(deadline, signal)
       this.#dropLost()
       const clients = [main, ...this.#others]
-      const free = clients.find((client) => this.#loadOf(client).hasPlace)
+      const free = clients.find((client) => this.#usageOf(client).hasRoom)
       if (free !== undefined) return this.#begin(free, begin)
       const { nowMs } = connection.options
-      const unheard = clients.map((client) => this.#loadOf(client)).find((load) => !load.isHeard)
-      if (unheard !== undefined) {
-        await before(connection, unheard.heard, Math.min(deadline, nowMs() + hearingMs), signal)
-        unheard.hear(undefined)
+      const withoutLimit = clients
+        .map((client) => this.#usageOf(client))
+        .find((usage) => !usage.isLimitKnown)
+      if (withoutLimit !== undefined) {
+        await before(
+          connection,
+          withoutLimit.limitKnown,
+          Math.min(deadline, nowMs() + limitWaitMs),
+          signal,
+        )
+        withoutLimit.learnLimit(undefined)
       } else {
         if (this.#others.length >= connectionsMax) throw tooManyStreams()
         this.#opening ??= this.#openOther()
@@ -103,18 +110,18 @@ export class StreamPlaces {
     client: GrpcClient,
     begin: (client: GrpcClient, server: { endsReads: boolean }) => Stream,
   ): Stream {
-    const load = this.#loadOf(client)
-    const stream = begin(client, load)
-    load.streams++
+    const usage = this.#usageOf(client)
+    const stream = begin(client, usage)
+    usage.streams++
     const forget = this.#connection.note(client, stream)
     stream.once('metadata', (metadata) => {
-      load.hear(metadata)
+      usage.learnLimit(metadata)
     })
     stream.once('status', () => {
-      load.streams--
+      usage.streams--
       forget()
-      load.hear(undefined)
-      if (load.streams === 0) this.#closeWhenIdle(client, load)
+      usage.learnLimit(undefined)
+      if (usage.streams === 0) this.#closeWhenIdle(client, usage)
     })
     return stream
   }
@@ -131,12 +138,12 @@ export class StreamPlaces {
     }
   }
 
-  #closeWhenIdle(client: GrpcClient, load: Load): void {
+  #closeWhenIdle(client: GrpcClient, usage: StreamUsage): void {
     if (!this.#others.includes(client)) return
     const { clock } = this.#connection.options
     clock.setTimer(
       () => {
-        if (load.streams === 0) this.leave(client)
+        if (usage.streams === 0) this.leave(client)
       },
       idleMs,
       'background',
@@ -147,39 +154,39 @@ export class StreamPlaces {
     for (const client of this.#others.filter((other) => !isReady(other))) this.leave(client)
   }
 
-  #loadOf(client: GrpcClient): Load {
-    let load = this.#loads.get(client)
-    if (load === undefined) this.#loads.set(client, (load = new Load()))
-    return load
+  #usageOf(client: GrpcClient): StreamUsage {
+    let usage = this.#usages.get(client)
+    if (usage === undefined) this.#usages.set(client, (usage = new StreamUsage()))
+    return usage
   }
 }
 
 /** The streams of one connection, and the limits that its server has told. */
-class Load {
+class StreamUsage {
   streams = 0
   /** True if the server ends a read when its request ends. */
   endsReads = false
   #streamsMax: number | undefined
-  readonly #hearing = Promise.withResolvers<void>()
+  readonly #limitLearned = Promise.withResolvers<void>()
   /** Resolves once the server has told its limits, or did not do so in time. */
-  readonly heard = this.#hearing.promise
+  readonly limitKnown = this.#limitLearned.promise
 
-  get isHeard(): boolean {
+  get isLimitKnown(): boolean {
     return this.#streamsMax !== undefined
   }
 
-  get hasPlace(): boolean {
-    return this.streams < (this.#streamsMax ?? unheardMax)
+  get hasRoom(): boolean {
+    return this.streams < (this.#streamsMax ?? streamsBeforeLimitMax)
   }
 
-  hear(metadata: Metadata | undefined): void {
+  learnLimit(metadata: Metadata | undefined): void {
     if (metadata !== undefined && metadata.get(endingReadsHeader).length > 0) this.endsReads = true
     const [calls] = metadata?.get(streamsHeader) ?? []
     // Without an answer this is only an assumption, which a later answer replaces.
-    if (calls === undefined && this.isHeard) return
+    if (calls === undefined && this.isLimitKnown) return
     // Leaves a quarter of the calls for short ones and for the stream of appends.
     this.#streamsMax = Math.max(Math.floor((Number(calls ?? callsDefault) * 3) / 4), 1)
-    this.#hearing.resolve()
+    this.#limitLearned.resolve()
   }
 }
 

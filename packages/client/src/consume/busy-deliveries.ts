@@ -1,6 +1,7 @@
 /**
  * The deliveries that a worker with an order or a limit still handles. A restarted server does not know of them, so the
- * worker names them. The server then keeps their places, and gives no event with one of their order keys to anybody. Core's
+ * worker names them. It does so by their keys, which are their values of `orderBy` and `limitEach`. The server then
+ * keeps their slots of a limit occupied, and delivers no other event with the same value of `orderBy`. Core's
  * `level/consumer/handover/handover.ts` describes a whole failover.
  */
 import type { Clock, ConsumerOptions, Delivery } from '@goethe/core'
@@ -22,7 +23,7 @@ export class BusyDeliveries<Busy extends Delivery = Delivery> {
   readonly #keyOptions: KeyOptions
   readonly #timeoutMs: () => number
   readonly #timing: Timing
-  /** With the time at which the program has last shown that it works on each. */
+  /** The busy deliveries, each with the time at which the program got it or last extended it. */
   readonly #sinceMs = new Map<Busy, number>()
   #stopTimer: (() => void) | undefined
 
@@ -70,10 +71,10 @@ export class BusyDeliveries<Busy extends Delivery = Delivery> {
   }
 
   #watch(): void {
-    this.#stopTimer ??= this.#timing.clock.setTimer(() => this.#look(), tellMs, 'background')
+    this.#stopTimer ??= this.#timing.clock.setTimer(() => this.#tick(), tellMs, 'background')
   }
 
-  #look(): void {
+  #tick(): void {
     this.#stopTimer = undefined
     if (this.#sinceMs.size === 0) return
     // A program may drop a delivery without an ack.

@@ -5,10 +5,13 @@
  */
 import { type Clock, GoetheError } from '@goethe/core'
 
-/** The watch counts steps and not time, so that a stall of this process counts once. */
+/**
+ * A step is one tick of the watch's timer. The watch counts steps and not time, so that a stall of this process counts
+ * once.
+ */
 const stepMs = 1000
 
-/** A server waits ten seconds for a worker whose stream has broken, and so does its successor. */
+/** A server waits ten seconds for a worker whose stream has broken, and so does a server that takes over. */
 export const contactMs = 9000
 
 /** The worker, as the watch sees it. */
@@ -26,7 +29,7 @@ interface WatchedWorker<Watched> {
 export class ContactWatch<Watched extends { readonly isOpen: boolean }> {
   readonly #clock: Clock
   readonly #worker: WatchedWorker<Watched>
-  /** With the step in which the timeout of each has begun. */
+  /** The watched deliveries, each with the step in which its timeout began. */
   readonly #watched = new Map<Watched, number>()
   #step = 0
   #confirmed = 0
@@ -60,10 +63,10 @@ export class ContactWatch<Watched extends { readonly isOpen: boolean }> {
   }
 
   #schedule(): void {
-    this.#stopTimer ??= this.#clock.setTimer(() => this.#look(), stepMs, 'background')
+    this.#stopTimer ??= this.#clock.setTimer(() => this.#tick(), stepMs, 'background')
   }
 
-  #look(): void {
+  #tick(): void {
     this.#stopTimer = undefined
     const silentMs = (++this.#step - this.#confirmed) * stepMs
     const lost: Watched[] = []

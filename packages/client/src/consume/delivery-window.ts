@@ -1,6 +1,6 @@
 /**
- * Decides how many deliveries a consumer instance requests: those that the program waits for, and
- * the more prefetched ones the faster the program handles events.
+ * Decides how many deliveries a consumer instance requests: those that the program waits for, and some to prefetch. The
+ * faster the program handles events, the more it prefetches.
  */
 export class DeliveryWindow {
   /** False if the instance requests only the deliveries that the program waits for. */
@@ -33,8 +33,8 @@ export class DeliveryWindow {
    * Returns how many deliveries to request now, given the prefetched ones and those that the
    * program waits for.
    */
-  ask(atHand: number, awaited: number): number {
-    const expected = atHand + this.#credit
+  ask(prefetched: number, awaited: number): number {
+    const expected = prefetched + this.#credit
     const size = this.prefetches ? this.#size : 0
     if (expected > size / 2 && expected >= awaited) return 0
     const wanted = Math.max(size, awaited) - expected
@@ -47,8 +47,8 @@ export class DeliveryWindow {
    * Returns how many deliveries to request on a new stream, because requests on the old one are
    * lost.
    */
-  askAgain(atHand: number, awaited: number): number {
-    this.#credit = Math.max(awaited, atHand === 0 && this.prefetches ? 1 : 0)
+  askAgain(prefetched: number, awaited: number): number {
+    this.#credit = Math.max(awaited, prefetched === 0 && this.prefetches ? 1 : 0)
     return this.#credit
   }
 

@@ -18,7 +18,7 @@ export class OpenDeliveries {
    */
   #released: number[] = []
   /** Number of prefetched deliveries that the program has taken. */
-  looks = 0
+  takenCount = 0
 
   constructor(maxInFlight: number) {
     this.#releasedMax = maxInFlight
@@ -49,7 +49,7 @@ export class OpenDeliveries {
   }
 
   /** Adds a delivery that the program gets at once. */
-  addLookedAt(delivery: RemoteDelivery): void {
+  addTaken(delivery: RemoteDelivery): void {
     this.#byNumber.set(delivery.number, delivery)
     delivery.markDelivered()
   }
@@ -65,7 +65,7 @@ export class OpenDeliveries {
     const delivery = this.#ahead.shift()?.delivery
     if (delivery === undefined) return undefined
     delivery.markDelivered()
-    this.looks++
+    this.takenCount++
     return delivery
   }
 

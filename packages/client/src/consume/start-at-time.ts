@@ -5,7 +5,7 @@ import { isPassing } from '../connection/error-kinds.js'
 import type { TimeStarts } from '../time-starts.js'
 
 export class StartAtTime {
-  /** The start to send, in the calls of `before`. */
+  /** The start to send. It is final within a call that was passed to `before`. */
   from: Position
   readonly #starts: TimeStarts
   readonly #topics: CheckedTopics

@@ -1,4 +1,4 @@
-/** What the answers of a server mean, and what it means that there is none. */
+/** Turns the error responses of a server, and the lack of a response, into the errors of the web client. */
 import { GoetheError, type GoetheErrorCode, type GoetheErrorDetails } from '@goethe/core'
 import { isError } from '@goethe/core/internal'
 
@@ -74,7 +74,10 @@ export function pageAnswer(url: string): GoetheError {
   )
 }
 
-/** For what may take any time: a silent server is like one that cannot be reached, so others are tried. */
+/**
+ * Turns a timeout into an outage, for calls without a deadline: a silent server is like one that cannot be reached, so
+ * others are tried.
+ */
 export function afterSilence(error: GoetheError): GoetheError {
   if (error.code !== 'GOETHE_DEADLINE') return error
   return withOrigin(

@@ -9,17 +9,17 @@ import type { CheckedWebOptions } from './options.js'
 /** Time for the first bytes of an answer, from when a request is sent. */
 const firstMs = 1000
 
-/** A stream may be interrupted if nothing has come for this long, */
+/** A stream may be interrupted if nothing has come for this long. */
 const quietMs = 200
 
-/** and in any case after this time. */
+/** A stream may be interrupted after this time, even if events keep coming. */
 const turnMs = 2000
 
-/** The right to wait for events. */
+/** A turn is the permission to keep one request open that waits for events. */
 export interface LiveTurn {
-  /** Says that something has come. */
+  /** Says that data has arrived, which extends the turn. */
   moved(): void
-  /** Lets the next one wait. */
+  /** Ends the turn, and gives it to the next request. */
   end(): void
 }
 

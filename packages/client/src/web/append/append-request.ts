@@ -14,7 +14,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     entries.length === 1 &&
     first!.payloads.length === 1 &&
     first!.payloads[0]!.length > jsonBytesMax &&
-    // The query has no place for these.
+    // The query string of a raw append has no parameters for these.
     attributes?.metadataJson === undefined &&
     first!.unless === undefined &&
     first!.keepRecords === undefined &&

@@ -1,7 +1,9 @@
 /**
- * Sends appends in few requests: while some are in flight, further ones gather and go together. The
- * appends to a topic keep their order, because only one request at a time has events for it. So do the
- * appends with a time across all topics, because an overtaken one would be out of order.
+ * Sends appends in few requests: while some are in flight, further ones gather and go together. The appends to a topic
+ * keep their order, because only one request at a time has events for it. So do the appends with a time across all
+ * topics, because an overtaken one would be out of order. A request has either a batch, which the server stores
+ * atomically, or a series, whose appends keep their order and each get their own outcome. A call `gathers` if it may
+ * share a batch, and a part is an append to one topic.
  */
 import type { AbortSignalLike, GoetheError, Receipt } from '@goethe/core'
 import {
@@ -45,8 +47,8 @@ const timedTopic = '*'
 /** All appends of a request share the deadline of the first, so the others come soon after it. */
 const gatherMs = 1000
 
-/** How many appends that have to wait are passed over to find one that may go. */
-const passedMax = 1000
+/** How many appends that have to wait are skipped to find one that may go. */
+const skippedMax = 1000
 
 export class AppendSender {
   readonly #requests: Requests
@@ -163,11 +165,11 @@ export class AppendSender {
   /** Removes and returns the next appends that may go together. */
   #take(): Call[] {
     const taken: Call[] = []
-    const passed: Call[] = []
+    const skipped: Call[] = []
     const blocked = new Set(this.#busy)
     const times = new Map<string, number>()
     let [at, bytes, events] = [0, 0, 0]
-    while (at < this.#waiting.length && passed.length < passedMax) {
+    while (at < this.#waiting.length && skipped.length < skippedMax) {
       const call = this.#waiting[at++]!
       const [first] = taken
       const isNext = !call.topics.some((topic) => blocked.has(topic))
@@ -181,31 +183,35 @@ export class AppendSender {
         this.#listening.get(call)?.()
         if (!call.gathers) break
       } else {
-        passed.push(call)
+        skipped.push(call)
         for (const topic of call.topics) blocked.add(topic)
       }
     }
-    this.#waiting = [...passed, ...this.#waiting.slice(at)]
+    this.#waiting = [...skipped, ...this.#waiting.slice(at)]
     return taken
   }
 
   /**
    * Removes and returns the appends that form a series with one that has keys, or a time and conditions. Later appends
-   * would have to wait for its response. An append with a signal stays in the queue, where it can still be aborted.
-   * So does a row of appends without conditions, which can share one batch and one commit.
+   * would have to wait for its response. An append with a signal stays in the queue, where it can still be aborted. So
+   * do consecutive appends without conditions, which can share one batch and one commit.
    */
   #takeFollowers(first: Call): Call[] {
     const leads =
       first.topics.includes(timedTopic) || first.parts.some(({ keys }) => keys !== undefined)
     if (first.gathers || !leads || first.bytes > jsonBytesMax) return []
     const taken: Call[] = []
-    const passed: Call[] = []
+    const skipped: Call[] = []
     const blocked = new Set(this.#busy)
     const topics = new Set(first.topics)
     let [at, bytes, events] = [0, first.bytes, eventsOfCall(first)]
     // After a lost response, the log must still remember the result of each sequence.
     let sequences = sequencesOf(first)
-    while (at < this.#waiting.length && passed.length < passedMax && taken.length + 1 < seriesMax) {
+    while (
+      at < this.#waiting.length &&
+      skipped.length < skippedMax &&
+      taken.length + 1 < seriesMax
+    ) {
       const call = this.#waiting[at++]!
       const follows =
         !this.#listening.has(call) &&
@@ -223,9 +229,9 @@ export class AppendSender {
         bytes += call.bytes
         events += eventsOfCall(call)
         sequences += sequencesOf(call)
-      } else passed.push(call)
+      } else skipped.push(call)
     }
-    this.#waiting = [...passed, ...this.#waiting.slice(at)]
+    this.#waiting = [...skipped, ...this.#waiting.slice(at)]
     return taken
   }
 

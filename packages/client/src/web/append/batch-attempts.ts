@@ -1,4 +1,7 @@
-/** The attempts to store one batch, which end when its callers have their results. */
+/**
+ * The attempts to store one batch, which is the appends that go into one request. They end when the callers have their
+ * results. A retry carries the same producer sequence, so that the server recognizes a batch that it has stored.
+ */
 import { GoetheError } from '@goethe/core'
 import {
   harmless,
@@ -16,7 +19,7 @@ import type { Requests } from '../requests.js'
 import { Batch, type Call, type ReceiptJson } from './batch.js'
 
 /** Refusals that may concern only some of the appends in a request. */
-const ofSome: ReadonlySet<string> = new Set([
+const partialRefusals: ReadonlySet<string> = new Set([
   'GOETHE_EVENT_TOO_LARGE',
   'GOETHE_FORBIDDEN',
   'GOETHE_FORMAT',
@@ -34,7 +37,7 @@ export class BatchAttempts {
   readonly batch: Batch
   readonly #requests: Requests
   readonly #producers: ProducerPool | undefined
-  readonly #done: ReturnType<ProducerPool['assign']>
+  readonly #releaseProducer: ReturnType<ProducerPool['assign']>
   #mayBeStored = false
   #failures = 0
 
@@ -42,7 +45,7 @@ export class BatchAttempts {
     this.batch = new Batch(calls)
     this.#requests = requests
     this.#producers = producers
-    this.#done = producers?.assign(this.batch)
+    this.#releaseProducer = producers?.assign(this.batch)
   }
 
   /** False if another attempt could store the events twice. */
@@ -59,7 +62,7 @@ export class BatchAttempts {
   /** Rejects the appends if their deadline has passed. Returns true in that case. */
   expires(): boolean {
     if (this.#requests.options.nowMs() < this.batch.deadline) return false
-    this.#done?.(this.#mayBeStored ? 'unknown' : 'refused')
+    this.#releaseProducer?.(this.#mayBeStored ? 'unknown' : 'refused')
     const reason = this.#mayBeStored ? noAnswerInTime(undefined) : neverSent(undefined)
     for (const { reject } of this.batch.calls) reject(reason)
     return true
@@ -82,7 +85,7 @@ export class BatchAttempts {
   }
 
   resolve(receipts: readonly ReceiptJson[]): void {
-    this.#done?.('appended')
+    this.#releaseProducer?.('appended')
     this.batch.resolve(receipts)
   }
 
@@ -109,11 +112,16 @@ export class BatchAttempts {
       if (await this.#requests.mayRepeat(error, this.#failures++, patience)) return true
     }
     const isRefused = !this.#mayBeStored && (error === undefined || harmless.has(error.code))
-    this.#done?.(isRefused ? 'refused' : 'unknown')
-    if (error !== undefined && isProducerForgotten({ part, done: this.#done }, error)) {
+    this.#releaseProducer?.(isRefused ? 'refused' : 'unknown')
+    if (error !== undefined && isProducerForgotten({ part, done: this.#releaseProducer }, error)) {
       // The next producer begins anew.
       await this.#sendAnew(calls)
-    } else if (isRefused && error !== undefined && ofSome.has(error.code) && calls.length > 1) {
+    } else if (
+      isRefused &&
+      error !== undefined &&
+      partialRefusals.has(error.code) &&
+      calls.length > 1
+    ) {
       for (const half of batch.halves()) await this.#sendAnew(half)
     } else {
       const reason = lastError(failure, this.#mayBeStored)

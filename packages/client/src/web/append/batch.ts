@@ -1,4 +1,7 @@
-/** The appends of one request: one with conditions, or several without. */
+/**
+ * The appends of one request: one with conditions, or several without. A part is a caller's append to one topic, and an
+ * entry is what the request has for one topic, which may join several parts.
+ */
 import type { Durability } from '@goethe/core'
 import { type AppendPart, AppendReceipt } from '@goethe/core/internal'
 import { hasTime, isRepeatable } from '../../append/append-traits.js'
@@ -29,7 +32,7 @@ export interface ReceiptJson {
 }
 
 /** Where the events of a part are: in which entry, and behind how many others. */
-interface Place {
+interface EntryOffset {
   readonly entry: number
   readonly before: number
 }
@@ -38,7 +41,7 @@ export class Batch {
   /** The first entry, and `also` the others, so that they can get a producer. */
   part: NumberedAppend
   readonly calls: readonly Call[]
-  readonly #places = new Map<AppendPart, Place>()
+  readonly #offsets = new Map<AppendPart, EntryOffset>()
 
   constructor(calls: readonly Call[]) {
     this.calls = calls
@@ -64,7 +67,7 @@ export class Batch {
     for (const { parts, resolve } of this.calls) {
       const isNamed = parts.some(isRepeatable)
       const own = parts.map((part) => {
-        const { entry, before } = this.#places.get(part)!
+        const { entry, before } = this.#offsets.get(part)!
         const { firstId, firstSequence, count, durability, repeated } = receipts[entry]!
         return new AppendReceipt(
           part.topic,
@@ -88,7 +91,7 @@ export class Batch {
 
   #alone(): readonly AppendPart[] {
     const { parts } = this.calls[0]!
-    for (const [entry, part] of parts.entries()) this.#places.set(part, { entry, before: 0 })
+    for (const [entry, part] of parts.entries()) this.#offsets.set(part, { entry, before: 0 })
     return parts
   }
 
@@ -107,7 +110,7 @@ export class Batch {
       const entry = joins ? last : entries.push([]) - 1
       lastOf.set(topic, entry)
       const before = counts[entry] ?? 0
-      this.#places.set(part, { entry, before })
+      this.#offsets.set(part, { entry, before })
       entries[entry]!.push(part)
       counts[entry] = before + payloads.length
     }

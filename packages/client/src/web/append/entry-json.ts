@@ -12,7 +12,10 @@ import {
 import { textOfBytes } from '../payload.js'
 import { idText } from '../query.js'
 
-/** Writes an entry of `POST /v1/append-all`. Without checks, it lacks `needsAll`. */
+/**
+ * Writes an entry of `POST /v1/append-all`. Without `withChecks`, it lacks `needsAll`, which a server of release 0.14
+ * refuses.
+ */
 export function entryJson(part: AppendPart, withChecks: boolean): string {
   const { topic, payloads, attributes, expect, unless, producer, time, keepRecords } = part
   const head = JSON.stringify({

@@ -19,7 +19,7 @@ export interface DeliveryOwner {
 /** A delivery over HTTP. */
 export class WebDelivery extends DeliveryShell {
   readonly token: string
-  /** True while the server takes it for prefetched. */
+  /** True while the server believes that it is only prefetched. */
   isAhead = true
   /** True until the server has counted an attempt that must not begin before that. */
   mustExtend = false

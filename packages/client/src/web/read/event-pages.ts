@@ -1,6 +1,6 @@
 /**
- * The events that there are, in pages: a slow program keeps no connection, and a page that does not
- * arrive whole is requested again.
+ * Reads the stored events in pages, for a read without `follow`: a slow program keeps no connection, and a page that
+ * does not arrive whole is requested again.
  */
 import type { LogEvent } from '@goethe/core'
 import type { Query, Requests } from '../requests.js'
@@ -19,9 +19,9 @@ interface Page {
 }
 
 export class EventPages implements EventSource {
-  /** Lets the next server check that it continues the same history. */
+  /** The point in the log's history that the last page named. The next server checks that it has that history. */
   point: string | undefined
-  /** Set if the event that a page has announced behind this id was gone, with all later ones. */
+  /** Set if a page ended at this id and announced more events, but the next page was empty. A trim may be the cause. */
   cutAfter: bigint | undefined
   /** True if the server has found after the last page that the request's cursor has missed nothing. */
   isChecked = false

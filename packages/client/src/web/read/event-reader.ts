@@ -12,7 +12,7 @@ import {
 export interface EventSource {
   /** Returns at least one event, or undefined at the end. */
   next(): Promise<LogEvent[] | undefined>
-  /** See `EventPages`. */
+  /** Set if a page ended at this id and announced more events, but they were gone. */
   readonly cutAfter?: bigint | undefined
   /** Ends the connection, if there is one. */
   close(): void
@@ -37,7 +37,7 @@ export function withoutGaps(
 }
 
 export class WebReader<Event extends LogEvent = LogEvent> implements DisposableReader<Event> {
-  /** A page does not tell whether a removal has overtaken it. */
+  /** A concurrent trim or deletion may have left a gap in the events, and a page does not tell that. */
   readonly mayBeTorn: boolean = true
   readonly #open: () => EventSource | Promise<EventSource>
   readonly #signal: AbortSignalLike | undefined
@@ -102,7 +102,7 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
   /** Ends the wait for the source. */
   #leave: ((nothing: undefined) => void) | undefined
   /** Overlapping calls of `next` are answered one after the other. */
-  #turn: Promise<unknown> | undefined
+  #lastCall: Promise<unknown> | undefined
 
   constructor(
     open: () => EventSource | Promise<EventSource>,
@@ -119,13 +119,14 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
   }
 
   next(): Promise<IteratorResult<LogEvent[], undefined>> {
-    const taken = this.#turn === undefined ? this.#take() : this.#turn.then(() => this.#take())
-    const turn = taken
+    const taken =
+      this.#lastCall === undefined ? this.#take() : this.#lastCall.then(() => this.#take())
+    const call = taken
       .catch(() => undefined)
       .then(() => {
-        if (this.#turn === turn) this.#turn = undefined
+        if (this.#lastCall === call) this.#lastCall = undefined
       })
-    this.#turn = turn
+    this.#lastCall = call
     return taken
   }
 

@@ -1,6 +1,7 @@
 /**
- * The events of a read that follows: those that there are, and then new ones as they come. When the
- * connection breaks or is silent for too long, a new one continues after the last event.
+ * Reads with `follow` over server-sent events: first the stored events, and then new ones as they come. When the
+ * connection breaks or is silent for too long, a new one continues after the last event. A browser has few connections,
+ * so a read needs a turn to keep its stream open, and gives way if others wait. A block is one message of the stream.
  */
 import { GoetheError, type LogEvent } from '@goethe/core'
 import { asThrown } from '../../connection/error-kinds.js'
@@ -29,7 +30,7 @@ interface Stream {
 }
 
 export class LiveEvents implements EventSource {
-  /** Lets the next server check that it continues the same history. */
+  /** The point in the log's history that the server named last. The next server checks that it has that history. */
   point: string | undefined
   readonly #requests: Requests
   #request: ReadRequest
