@@ -1,6 +1,6 @@
 import type { BucketLog, BucketLogOptions } from '@goethe/bucket'
 import { ArgumentError, type EventLog } from '@goethe/core'
-import { checkBoolean, checkOptions } from '@goethe/core/internal'
+import { checkBoolean, checkOptions } from '@goethe/core/internal/arguments'
 import type { SharedLog } from '@goethe/shared'
 import {
   type OpenLogOptions,

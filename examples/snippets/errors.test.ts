@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { errorCodes } from '@goethe/core/internal'
+import { errorCodes } from '@goethe/core/internal/basics'
 import { describe, expect, test } from 'vitest'
 
 const page = readFileSync(new URL('../../docs/reference/errors.md', import.meta.url), 'utf8')

@@ -1,5 +1,5 @@
 // Generates the tables in docs from what the server says about itself.
-import { errorCodes } from '@goethe/core/internal'
+import { errorCodes } from '@goethe/core/internal/basics'
 import {
   clusterMethods,
   eventLogMethods,

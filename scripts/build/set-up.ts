@@ -128,11 +128,13 @@ async function buildPackage({ folder, manifest }: Package): Promise<string[]> {
   return note === unchanged ? [] : [manifest.name]
 }
 
-/** Returns the files that the build of a package writes: its exports, or else its command. */
+/** Returns the files that the build of a package writes: its exports, or else its command. A pattern stands for its folder. */
 function outputsOf(manifest: any): string[] {
   const strings = (value: unknown): string[] =>
     typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(strings)
-  return strings(manifest.exports ?? './dist/main.js').filter((path) => path.startsWith('./dist/'))
+  return strings(manifest.exports ?? './dist/main.js')
+    .filter((path) => path.startsWith('./dist/'))
+    .map((path) => path.replace(/\/\*\.js$/, ''))
 }
 
 function inRoot(path: string) {

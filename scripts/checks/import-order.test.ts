@@ -20,8 +20,8 @@ test('imports between packages, folders and files point one way', () => {
   expect(circlesOf(imports)).toEqual([])
 })
 
-test("core's contract, and its entry points for engines, import only the contract", () => {
-  const ofContract = importsOf(/^core\/src\/(contract\/|engine$|basics$)/)
+test("core's contract, and the entry points of its subjects, import only the contract", () => {
+  const ofContract = importsOf(/^core\/src\/(contract\/|internal\/(?!level$))/)
   expect(ofContract.filter(([, to]) => !to.startsWith('core/src/contract/'))).toEqual([])
 })
 
@@ -31,9 +31,9 @@ test('the plain log imports no plugin', () => {
   expect(ofPlainLog.filter(([, to]) => /\/level\/(plugins\/|event-log$)/.test(to))).toEqual([])
 })
 
-test('the engine in PostgreSQL imports no other package or entry point than core/engine and core/basics', () => {
+test('the engine in PostgreSQL imports only the contract of core, and no other package', () => {
   const outside = importsOf(/^postgres\/src\//).filter(([, to]) => !to.startsWith('postgres/'))
-  expect(outside.filter(([, to]) => to !== 'core/engine' && to !== 'core/basics')).toEqual([])
+  expect(outside.filter(([, to]) => !/^core\/internal\/(?!level$)/.test(to))).toEqual([])
 })
 
 test("outside their folders, the server's stores are known only where it is put together", () => {
@@ -81,10 +81,10 @@ test("the root of core's sources has only the contract, the engine, the aids for
   const core = JSON.parse(
     readFileSync(new URL('../../packages/core/package.json', import.meta.url), 'utf8'),
   )
-  const entries = Object.keys(core.exports).map(
-    (path) => `${path === '.' ? 'index' : path.slice(2)}.ts`,
-  )
-  const allowed = ['README.md', 'contract', 'level', 'testing', ...entries]
+  const entries = Object.keys(core.exports)
+    .filter((path) => path !== './internal/*')
+    .map((path) => `${path === '.' ? 'index' : path.slice(2)}.ts`)
+  const allowed = ['README.md', 'contract', 'internal', 'level', 'testing', ...entries]
   expect(names.filter((name) => !allowed.includes(name.replace('.test.', '.')))).toEqual([])
 })
 

@@ -1,5 +1,5 @@
 /** The function of the generated workflows. It reports to the judge, but nothing from there changes its path. */
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import type { Run, Step, StepOptions } from '@goethe/workflows'
 import { Call, type Judge } from './judge.js'
 import type { Payment, Task } from './tasks.js'

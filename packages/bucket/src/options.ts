@@ -1,5 +1,6 @@
 import { ArgumentError, type Clock } from '@goethe/core'
-import { checkBoolean, checkOptions, describeValue, durationOfText } from '@goethe/core/internal'
+import { checkBoolean, checkOptions, describeValue } from '@goethe/core/internal/arguments'
+import { durationOfText } from '@goethe/core/internal/text'
 import { Bucket } from './objects/bucket.js'
 import type { ObjectStore } from './objects/object-store.js'
 import { type BucketAddress, addressOptions, objectsAt } from './objects/objects-at.js'

@@ -1,5 +1,6 @@
 import { GoetheError, type TemporalTime } from '@goethe/core'
-import { conversionHint, isDate, isTemporal } from '@goethe/core/internal'
+import { conversionHint, isTemporal } from '@goethe/core/internal/arguments'
+import { isDate } from '@goethe/core/internal/support'
 import { LogDirectory } from './directory/log-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { noLog, unusable } from './objects/object-store.js'

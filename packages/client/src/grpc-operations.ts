@@ -1,12 +1,11 @@
 /** The operations of the log over gRPC. The table of `@goethe/protocol` converts their arguments and results. */
 import {
-  checkSeek,
   checkTrim,
   exactHistogram,
   isTimePosition,
-  plainTopicOf,
   timeOfTrim,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { checkSeek, plainTopicOf } from '@goethe/core/internal/read'
 import {
   type ArgumentsOf,
   type OperationName,

@@ -10,17 +10,11 @@ import type {
   ReadTopics,
   Receipt,
 } from '@goethe/core'
-import {
-  type AppendPart,
-  AppendReceipt,
-  type CheckedCursor,
-  type CursorTransport,
-  Reader,
-  checkRead,
-  exactPeriod,
-  isDate,
-  nanoseconds,
-} from '@goethe/core/internal'
+import { type AppendPart, AppendReceipt } from '@goethe/core/internal/append'
+import { nanoseconds } from '@goethe/core/internal/basics'
+import type { CheckedCursor, CursorTransport } from '@goethe/core/internal/cursor'
+import { Reader, checkRead, exactPeriod } from '@goethe/core/internal/read'
+import { isDate } from '@goethe/core/internal/support'
 import { appendToSend, create, eventLogMethods as methods, messages } from '@goethe/protocol'
 import { AppendSender } from './append/append-sender.js'
 import { isRepeatable } from './append/append-traits.js'

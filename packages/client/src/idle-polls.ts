@@ -1,6 +1,7 @@
 /** The calls of `idle` of a consumer on a server. Each asks again until the server says yes. */
 import type { AbortSignalLike } from '@goethe/core'
-import { abortedError, onAbort } from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
+import { abortedError } from '@goethe/core/internal/basics'
 
 export class IdlePolls {
   readonly #ending = new AbortController()

@@ -1,6 +1,6 @@
 /** A cursor sends its commits without waiting for each other. A retry or a load balancer can change their order. */
 import { isGoetheError } from '@goethe/core'
-import type { CursorWrites } from '@goethe/core/internal'
+import type { CursorWrites } from '@goethe/core/internal/cursor'
 
 /** Makes the outcome the same as if the calls had arrived in their order. */
 export function withOverlappingCommits(writes: CursorWrites): CursorWrites {

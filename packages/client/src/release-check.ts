@@ -3,7 +3,7 @@
  * would misread in silence wait for this check, and only until the server has passed it once.
  */
 import { GoetheError, isGoetheError } from '@goethe/core'
-import type { AppendPart } from '@goethe/core/internal'
+import type { AppendPart } from '@goethe/core/internal/append'
 import type { AppendGate } from './connection/append-gate.js'
 import { passedStatus } from './passed-status.js'
 

@@ -1,13 +1,13 @@
 import type { CommittedEvent, CursorApi, CursorOptions, ReadTopics } from '@goethe/core'
+import { checkOptions } from '@goethe/core/internal/arguments'
 import {
   type CheckedCursor,
   type CursorOwner,
   CursorShell,
   type CursorTransport,
   type DeclaredHolds,
-  checkOptions,
-  isDate,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/cursor'
+import { isDate } from '@goethe/core/internal/support'
 import type { TimeStarts } from './time-starts.js'
 
 /** The named position of a consumer, on a server; see `CursorApi`. */

@@ -58,37 +58,37 @@ import type {
   TrimResult,
   WaitingEvent,
 } from '@goethe/core'
+import { checkAppend, checkAppendAll, optionsToSchedule } from '@goethe/core/internal/append'
 import {
-  ConsumerShell,
-  type CursorOwner,
-  DeclaredHolds,
-  afterStarCheck,
-  checkAppend,
-  checkAppendAll,
   checkErasureOptions,
   checkRemoval,
   checkSignal,
   checkTrim,
-  cursorOwner,
-  erasing,
   exactRedact,
-  exactRemoteTrim,
-  isStarTopic,
   nameBytes,
-  optionsToSchedule,
-  readStarTopic,
-  shareRetentions,
-  starCheckOf,
   timeOfTrim,
-  trimResultOf,
+} from '@goethe/core/internal/arguments'
+import { ConsumerShell } from '@goethe/core/internal/consumer'
+import { type CursorOwner, DeclaredHolds, cursorOwner } from '@goethe/core/internal/cursor'
+import { erasing } from '@goethe/core/internal/decide'
+import {
+  afterStarCheck,
+  isStarTopic,
+  readStarTopic,
+  starCheckOf,
   wholeCursorList,
   wholeScheduledList,
   wholeTopicList,
   withLookUpCheck,
-  withPeriodRefusal,
   withTimeSpan,
+} from '@goethe/core/internal/read'
+import {
+  exactRemoteTrim,
+  shareRetentions,
+  trimResultOf,
+  withPeriodRefusal,
   withoutIndex,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/removal'
 import { closedError, deleting } from './connection/error-kinds.js'
 import { type RemoteCursor, remoteCursor } from './remote-cursor.js'
 import { TimeStarts } from './time-starts.js'

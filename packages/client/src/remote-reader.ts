@@ -1,5 +1,5 @@
 import type { LogEvent } from '@goethe/core'
-import { type Drain, Reader, type ReaderBounds } from '@goethe/core/internal'
+import { type Drain, Reader, type ReaderBounds } from '@goethe/core/internal/read'
 import type { ReadSource } from './read-source.js'
 
 /** A reader whose `toArray` asks the server for all events at once, as an application does before each decision. */

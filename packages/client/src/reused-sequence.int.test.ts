@@ -1,4 +1,4 @@
-import { isNamedByProgram } from '@goethe/core/internal'
+import { isNamedByProgram } from '@goethe/core/internal/append'
 import { expect, test, vi } from 'vitest'
 import { startTestServer } from '../../server/tests-support/test-server.js'
 import { ProducerPool } from './append/producer-pool.js'

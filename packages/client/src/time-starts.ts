@@ -3,13 +3,10 @@
  * of the log, so the time has to become an id.
  */
 import type { BasicLogApi, Position, ReadOptions } from '@goethe/core'
-import {
-  type CheckedTopics,
-  endOfTopics,
-  isDate,
-  nanoseconds,
-  startOfTime,
-} from '@goethe/core/internal'
+import type { CheckedTopics } from '@goethe/core/internal/arguments'
+import { nanoseconds } from '@goethe/core/internal/basics'
+import { isDate } from '@goethe/core/internal/support'
+import { endOfTopics, startOfTime } from '@goethe/core/internal/time'
 import type { AppendGate } from './connection/append-gate.js'
 import { passedStatus } from './passed-status.js'
 

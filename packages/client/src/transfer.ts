@@ -11,7 +11,8 @@ import {
   type VerifyOptions,
   type VerifyStep,
 } from '@goethe/core'
-import { abortedError, checkExport, checkImport, outputOf } from '@goethe/core/internal'
+import { checkExport, checkImport, outputOf } from '@goethe/core/internal/arguments'
+import { abortedError } from '@goethe/core/internal/basics'
 import {
   create,
   errorFromMessage,

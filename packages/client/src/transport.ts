@@ -16,13 +16,10 @@ import type {
   TopicSelector,
   TrimResult,
 } from '@goethe/core'
-import type {
-  AppendPart,
-  CheckedCursor,
-  ConsumerShell,
-  CursorTransport,
-  OwnTrimOptions,
-} from '@goethe/core/internal'
+import type { AppendPart } from '@goethe/core/internal/append'
+import type { OwnTrimOptions } from '@goethe/core/internal/arguments'
+import type { ConsumerShell } from '@goethe/core/internal/consumer'
+import type { CheckedCursor, CursorTransport } from '@goethe/core/internal/cursor'
 import type { CallsInFlight } from './calls-in-flight.js'
 import type { OnRetry } from './connection/error-kinds.js'
 import type { ReleaseCheck } from './release-check.js'

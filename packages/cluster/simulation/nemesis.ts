@@ -1,5 +1,5 @@
 /** Causes the faults of a simulation, for a while. */
-import { unreachable } from '@goethe/core/internal'
+import { unreachable } from '@goethe/core/internal/basics'
 import type { FaultKind } from './plan.js'
 import { loseMajority } from './lost-majority.js'
 import { loseRecord } from './lost-record.js'

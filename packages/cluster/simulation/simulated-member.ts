@@ -1,5 +1,5 @@
 /** One member in virtual time: a replica, its disk, and what a driver does for the replica. */
-import { unreachable } from '@goethe/core/internal'
+import { unreachable } from '@goethe/core/internal/basics'
 import type { Effect } from '../src/replica/effect.js'
 import type { Input } from '../src/replica/input.js'
 import type { PeerMessage, Sender } from '../src/replica/messages.js'

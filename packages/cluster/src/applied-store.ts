@@ -18,7 +18,7 @@
  */
 import { crc32 } from 'node:zlib'
 import { type Database, GoetheError } from '@goethe/core'
-import { putNumber, takeNumber, viewOf } from '@goethe/core/internal'
+import { putNumber, takeNumber, viewOf } from '@goethe/core/internal/format'
 import type { AbstractSnapshot } from 'abstract-level'
 import type { StoredEntry } from './journal/stored-entry.js'
 import type { SnapshotChunk } from './snapshot-source.js'

@@ -3,7 +3,7 @@
  * that so many bytes are there.
  */
 import { GoetheError } from '@goethe/core'
-import { takeNumber, viewOf } from '@goethe/core/internal'
+import { takeNumber, viewOf } from '@goethe/core/internal/format'
 import { textBytesMax } from './byte-writer.js'
 
 export class ByteReader {

@@ -1,5 +1,6 @@
 /** Writes numbers, texts and bytes one after the other, for messages between members. */
-import { assert, putNumber } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
+import { putNumber } from '@goethe/core/internal/format'
 
 /** Maximum bytes of a text. Texts are names and ids, which are far shorter. */
 export const textBytesMax = 1024

@@ -2,7 +2,7 @@
  * Ends calls that have no answer yet: after a timeout, by a signal, or when all calls are closed.
  */
 import { type AbortSignalLike, type Clock, GoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/internal'
+import { abortedError } from '@goethe/core/internal/basics'
 
 interface CallLimit {
   /** Undefined means no timeout. */

@@ -1,6 +1,6 @@
 /** A member of a cluster: the interface for the server that runs it. */
 import type { AbortSignalLike } from '@goethe/core'
-import type { LeaderJournal } from '@goethe/core/internal'
+import type { LeaderJournal } from '@goethe/core/internal/level'
 import type { AppliedStore } from './applied-store.js'
 import { leaderJournal } from './bucket/leader-journal.js'
 import { areAllDisksLost } from './bucket/lost-disks.js'

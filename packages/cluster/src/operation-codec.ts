@@ -7,7 +7,7 @@
  * Stored journals have this form.
  */
 import { GoetheError } from '@goethe/core'
-import { putVarint, varintBytes, varintEnd, varintOf } from '@goethe/core/internal'
+import { putVarint, varintBytes, varintEnd, varintOf } from '@goethe/core/internal/format'
 
 export type Operation =
   | {

@@ -1,5 +1,5 @@
 /** `@goethe/cluster/repair`: repairs a directory, which may be a member's. It loads no code for the network. */
-import { takeNumber, viewOf } from '@goethe/core/internal'
+import { takeNumber, viewOf } from '@goethe/core/internal/format'
 import {
   type MemberRemains,
   type RepairOptions,

@@ -1,7 +1,7 @@
 /** Writes a journal in format 1, as a member of release 0.13 with a pinned format does when it stops. */
 import { randomInt } from 'node:crypto'
 import { crc32 } from 'node:zlib'
-import { putNumber, viewOf } from '@goethe/core/internal'
+import { putNumber, viewOf } from '@goethe/core/internal/format'
 import type { Disk } from '../src/disk/disk.js'
 import { journalFileName } from '../src/journal/earlier-files.js'
 import { type FileHeader, fileHeaderBytes } from '../src/journal/format-1/file-header.js'

@@ -1,5 +1,5 @@
 /** Simulates members that gossip over a network with losses and delays, in virtual time. */
-import { logFormatMax } from '@goethe/core/internal'
+import { logFormatMax } from '@goethe/core/internal/format'
 import type { Random } from '../../core/tests-support/random.js'
 import { Gossip, type GossipEffect, type GossipOptions } from '../src/gossip/gossip.js'
 import type { GossipMessage } from '../src/gossip/gossip-message.js'

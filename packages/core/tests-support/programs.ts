@@ -22,7 +22,7 @@ export async function program(name: string, packageFolder = corePackage): Promis
     platform: 'node',
     target: 'node26',
     alias: {
-      '@goethe/core/internal': sourceOf('internal'),
+      '@goethe/core/internal': fileURLToPath(new URL('src/internal', corePackage)),
       '@goethe/core/repair': sourceOf('repair'),
       '@goethe/core': sourceOf('index'),
     },

@@ -1,6 +1,6 @@
 /** Appends to a stream, closes it, or both at once. */
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
-import { literally } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
 import { type Producer, orderOf } from './producer-order.js'
 import { StreamChanges } from './stream-changes.js'
 import { messageEvent } from './stream-end.js'

@@ -1,6 +1,6 @@
 /** Finds out which events a fork inherits from its source. */
 import type { LogEvent } from '@goethe/core'
-import { literally } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import { isJsonStream } from './stream-messages.js'
 import { type StreamPosition, beginning, isSamePosition, offsetOf } from './stream-position.js'

@@ -1,4 +1,4 @@
-import { BoundedCache } from '@goethe/core/internal'
+import { BoundedCache } from '@goethe/core/internal/support'
 import type { Producer } from './producer-order.js'
 
 export const gapRefusalsMax = 50

@@ -3,7 +3,7 @@
  * no longer see such a stream. Only the server whose log accepts writes does this.
  */
 import { type Clock, isGoetheError } from '@goethe/core'
-import { literally } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import { deleteLoaded } from './delete-stream.js'
 import { type StreamRecord, recordOf } from './stream-record.js'

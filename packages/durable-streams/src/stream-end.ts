@@ -4,7 +4,8 @@
  * lacks it, the stream marks its messages in their metadata, and its expiry stops at the first event without the mark.
  */
 import type { LogEvent, NewEvent } from '@goethe/core'
-import { literally, originOf } from '@goethe/core/internal'
+import { originOf } from '@goethe/core/internal/format'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import { type StreamPosition, positionOfOffset } from './stream-position.js'
 import type { StreamRecord } from './stream-record.js'

@@ -3,7 +3,7 @@
  * the topics where they are.
  */
 import type { AbortSignalLike, LogEvent } from '@goethe/core'
-import { literally } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import {
   type StreamPosition,

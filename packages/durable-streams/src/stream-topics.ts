@@ -1,7 +1,8 @@
 /** The names of topics that belong to a stream. */
 import { createHash } from 'node:crypto'
 import { GoetheError, escapeTopic } from '@goethe/core'
-import { nameBytes, ownTopicPrefix } from '@goethe/core/internal'
+import { nameBytes } from '@goethe/core/internal/arguments'
+import { ownTopicPrefix } from '@goethe/core/internal/format'
 import { StreamRefusal } from './stream-refusal.js'
 
 /** The topics with the states of streams start with this. */

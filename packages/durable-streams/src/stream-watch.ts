@@ -1,6 +1,7 @@
 /** Waits for new events of a stream and for changes of its state, whichever comes first. */
 import type { AbortSignalLike, Clock, LogEvent } from '@goethe/core'
-import { literally, startWait } from '@goethe/core/internal'
+import { startWait } from '@goethe/core/internal/api'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import { stateTopicOf } from './stream-topics.js'
 

@@ -4,7 +4,8 @@
  * tags and metadata on its last message. Earlier releases have stored only the mark, so the later of the two counts.
  */
 import type { AppendEntry, NewEvent } from '@goethe/core'
-import { literally, originOf, streamTags } from '@goethe/core/internal'
+import { originOf, streamTags } from '@goethe/core/internal/format'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import type { Producer } from './producer-order.js'
 import { type Stream, startOf } from './streams.js'

@@ -3,7 +3,8 @@
  * event is the stream's record, with its content type, its expiry, and whether it is closed or deleted.
  */
 import { type Consistency, GoetheError, type TopicDescription, isGoetheError } from '@goethe/core'
-import { literally, nanoseconds } from '@goethe/core/internal'
+import { nanoseconds } from '@goethe/core/internal/basics'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import { LastingGaps } from './lasting-gaps.js'
 import { type StreamPosition, beginning, positionOfOffset } from './stream-position.js'

@@ -4,7 +4,7 @@
  * retention and redactions. Each producer has a tag, as has `Stream-Seq`, and the last record with a tag counts.
  */
 import { type AppendEntry, type LogEvent, isGoetheError } from '@goethe/core'
-import { literally } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'
 import { shortNameOf, writersTopicOf } from './stream-topics.js'
 import { type Stream, type Streams, startOf } from './streams.js'

@@ -11,8 +11,8 @@ import {
   checkBoolean,
   checkConsistencyOptions,
   checkOptions,
-  trimmedHistory,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { trimmedHistory } from '@goethe/core/internal/decide'
 import { EventConsumer } from './event-consumer.js'
 import { appendExpecting } from './expected-version.js'
 import {

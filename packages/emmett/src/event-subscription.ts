@@ -1,6 +1,6 @@
 import type { CurrentMessageProcessorPosition, MessageProcessor } from '@event-driven-io/emmett'
 import type { EventReader, Position } from '@goethe/core'
-import { originOf } from '@goethe/core/internal'
+import { originOf } from '@goethe/core/internal/format'
 import { type ReplaceRedacted, readEventOf } from './recorded-event.js'
 
 /** A processor of any kind of messages. */

@@ -8,7 +8,7 @@ import {
   type ReadEventMetadataWithGlobalPosition,
 } from '@event-driven-io/emmett'
 import type { LogEvent, NewEvent, Receipt, Redaction } from '@goethe/core'
-import { checkKeptInJson } from '@goethe/core/internal'
+import { checkKeptInJson } from '@goethe/core/internal/append'
 import { streamOf } from './stream-topic.js'
 
 /** What the store adds to the metadata of the events that it returns. */

@@ -12,7 +12,7 @@ import {
   type Reader,
   isGoetheError,
 } from '@goethe/core'
-import { literally } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
 import { checkVersion, versionOfNoStream } from './expected-version.js'
 import { type GoetheReadEvent, type ReplaceRedacted, readEventOf } from './recorded-event.js'
 import { topicOf } from './stream-topic.js'

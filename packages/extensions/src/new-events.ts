@@ -1,5 +1,7 @@
 import type { NewEvent, Payload } from '@goethe/core'
-import { isBytes, newEventFields, plainCopy } from '@goethe/core/internal'
+import { newEventFields } from '@goethe/core/internal/append'
+import { plainCopy } from '@goethe/core/internal/arguments'
+import { isBytes } from '@goethe/core/internal/support'
 
 /** What `append` takes: one event or several, as payloads or as objects. */
 export type NewEvents = Payload | NewEvent | readonly (Payload | NewEvent)[]

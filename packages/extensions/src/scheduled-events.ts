@@ -2,9 +2,9 @@ import type { AppendEntry, AppendOptions, NewEvent, Payload, ScheduleEntry } fro
 import {
   appendEntryFields,
   appendOptionNames,
-  plainCopy,
   scheduleEntryFields,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/append'
+import { plainCopy } from '@goethe/core/internal/arguments'
 import { mapEvents } from './new-events.js'
 
 /** Only a scheduled event can have its own topic. */

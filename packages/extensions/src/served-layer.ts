@@ -1,5 +1,5 @@
 import type { BasicLogApi } from '@goethe/core'
-import { type ServedLayer, servedLayerKey } from '@goethe/core/internal'
+import { type ServedLayer, servedLayerKey } from '@goethe/core/internal/api'
 import { withMembers } from './with-members.js'
 
 /**

@@ -1,5 +1,6 @@
 /** Tells the program when work in the background fails. No caller waits for that work, so nobody else would hear of it. */
-import { GoetheError, type GoetheErrorCode, isGoetheError, warn } from '@goethe/core/engine'
+import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/internal/basics'
+import { warn } from '@goethe/core/internal/warnings'
 import type { LogContext } from './context.js'
 import { sqlStateOf } from './database/failures.js'
 

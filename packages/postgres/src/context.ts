@@ -1,4 +1,4 @@
-import type { Clock } from '@goethe/core/engine'
+import type { Clock } from '@goethe/core/internal/basics'
 import type { Database } from './database/database.js'
 import type { Lifecycle } from './lifecycle.js'
 import type { Watcher } from './live/watcher.js'

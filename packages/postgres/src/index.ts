@@ -28,14 +28,9 @@ export type { Staged, TransactionLog } from './transaction/transaction-log.js'
 export type { WithinOptions } from './transaction/within-options.js'
 
 // With these, a program needs no other entry, and so loads no native code and no server.
-export {
-  ArgumentError,
-  GoetheError,
-  PermanentError,
-  decide,
-  expireTopics,
-  fold,
-  isGoetheError,
-  runBatches,
-  silenceWarnings,
-} from '@goethe/core/engine'
+export { ArgumentError, GoetheError, isGoetheError } from '@goethe/core/internal/basics'
+export { runBatches } from '@goethe/core/internal/batches'
+export { PermanentError } from '@goethe/core/internal/consumer'
+export { decide, fold } from '@goethe/core/internal/decide'
+export { expireTopics } from '@goethe/core/internal/expiry'
+export { silenceWarnings } from '@goethe/core/internal/warnings'

@@ -1,5 +1,5 @@
 /** Reports the state of a database and of its log, for health checks and metrics. */
-import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/engine'
+import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/internal/arguments'
 import { type Query, attemptInTurn } from './database/attempt.js'
 import { refusalOf, unreachableError } from './database/failures.js'
 import { type PostgresSource, openPool } from './database/pool.js'

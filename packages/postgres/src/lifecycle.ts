@@ -1,4 +1,4 @@
-import { closedError } from '@goethe/core/engine'
+import { closedError } from '@goethe/core/internal/basics'
 
 /** Tells whether the log is open, and ends its parts when it closes. */
 export class Lifecycle {

@@ -1,4 +1,5 @@
-import type { GoetheError, LogEventName, SharedEventMap } from '@goethe/core/engine'
+import type { LogEventName, SharedEventMap } from '@goethe/core/internal/api'
+import type { GoetheError } from '@goethe/core/internal/basics'
 
 /** The events that a log in PostgreSQL emits. Each process hears only of its own work. */
 export type PostgresLogEventMap = SharedEventMap & {

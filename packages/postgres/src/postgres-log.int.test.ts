@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream'
-import { GoetheError } from '@goethe/core/engine'
+import { GoetheError } from '@goethe/core/internal/basics'
 import { describe, expect, test } from 'vitest'
 import { throwingListenerTests } from '../../core/tests-support/throwing-listeners.js'
 import { hasPostgres } from '../tests-support/postgres-server.js'

@@ -1,5 +1,5 @@
 /** The work that a process does for the log in the background. It never keeps the process alive. */
-import { warn } from '@goethe/core/engine'
+import { warn } from '@goethe/core/internal/warnings'
 import { reportFailure } from './background-failures.js'
 import type { LogContext } from './context.js'
 import { schemaVersion } from './database/versions.js'

@@ -1,5 +1,5 @@
 /** Moves a log to another one, and collects what a log answers. */
-import type { EventLogApi, ExportOptions, TransferResult } from '@goethe/core/engine'
+import type { EventLogApi, ExportOptions, TransferResult } from '@goethe/core/internal/api'
 
 export async function exportOf(log: EventLogApi, options?: ExportOptions): Promise<Uint8Array[]> {
   const chunks: Uint8Array[] = []

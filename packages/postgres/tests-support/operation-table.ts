@@ -29,7 +29,7 @@ export function readOperationTable(): TableEntry[] {
     types: [],
     lib: ['lib.es2024.d.ts'],
     module: ts.ModuleKind.Preserve,
-    paths: { '@goethe/core/engine': [fileOf('../../core/src/engine.ts')] },
+    paths: { '@goethe/core/internal/*': [fileOf('../../core/src/internal/*.ts')] },
   })
   const checker = program.getTypeChecker()
   return Object.entries(interfaces).flatMap(([file, name]) => {

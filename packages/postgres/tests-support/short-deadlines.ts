@@ -1,5 +1,5 @@
 /** A test that needs a short deadline must also pass if a slow machine misses it elsewhere. */
-import { isGoetheError } from '@goethe/core/engine'
+import { isGoetheError } from '@goethe/core/internal/basics'
 
 function isLate(error: unknown): boolean {
   return (

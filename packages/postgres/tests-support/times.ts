@@ -1,5 +1,5 @@
 /** Logs with events that are out of order. */
-import type { EventLogApi, ReadOptions, ReadTopics } from '@goethe/core/engine'
+import type { EventLogApi, ReadOptions, ReadTopics } from '@goethe/core/internal/api'
 
 export const may = (day: number): Date => new Date(Date.UTC(2019, 4, day))
 

@@ -1,5 +1,5 @@
 /** What the tests of consumers share. */
-import type { ConsumerApi, Delivery } from '@goethe/core/engine'
+import type { ConsumerApi, Delivery } from '@goethe/core/internal/api'
 
 export const patiently = { timeout: 20_000 }
 

@@ -1,5 +1,5 @@
 /** What the processes of a service do all day, at once and without a pause. No call may fail, and no work may be lost. */
-import type { ConsumerApi } from '@goethe/core/engine'
+import type { ConsumerApi } from '@goethe/core/internal/api'
 import type { Pool } from 'pg'
 import { expect } from 'vitest'
 import type { PostgresLog } from '../src/index.js'

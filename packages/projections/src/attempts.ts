@@ -1,5 +1,6 @@
 import type { LogEvent } from '@goethe/core'
-import { backoffMs, pause } from '@goethe/core/internal'
+import { pause } from '@goethe/core/internal/api'
+import { backoffMs } from '@goethe/core/internal/support'
 import type { CheckedProjection } from './projection-options.js'
 
 /**

@@ -1,6 +1,7 @@
 /** The events that a version of a projection has not applied yet. */
 import type { BasicLogApi, LogEvent, ReadOptions } from '@goethe/core'
-import { checkRead, isCopyWithin } from '@goethe/core/internal'
+import { isCopyWithin } from '@goethe/core/internal/format'
+import { checkRead } from '@goethe/core/internal/read'
 import type { Source } from './versions.js'
 
 export class Backlog {

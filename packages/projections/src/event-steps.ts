@@ -1,6 +1,6 @@
 /** Decides which function of a projection gets an event. */
 import { GoetheError, type LogEvent } from '@goethe/core'
-import { isErased } from '@goethe/core/internal'
+import { isErased } from '@goethe/core/internal/format'
 import type { CheckedProjection, RedactedEvent } from './projection-options.js'
 import type { ProjectionChange } from './projection-store.js'
 

@@ -1,5 +1,5 @@
 import type { AbortSignalLike } from '@goethe/core'
-import { onAbort } from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
 
 /** A signal that fires with the first of several; `stop` ends the connection to them. */
 export function firstAborted(signals: readonly (AbortSignalLike | undefined)[]): {

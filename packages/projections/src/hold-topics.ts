@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { checkCursorTopics } from '@goethe/core/internal'
+import { checkCursorTopics } from '@goethe/core/internal/arguments'
 import type { Source } from './versions.js'
 
 /** The name of the topics of a projection's hold. Undefined for a list that fits a read, but is too long for a cursor. */

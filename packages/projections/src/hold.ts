@@ -9,7 +9,11 @@
  * too long for a cursor gets no such hold.
  */
 import { type AbortSignalLike, type BasicLogApi, isGoetheError } from '@goethe/core'
-import { Serial, excuseHold, holdOfProjection, onAbort, warn } from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
+import { holdOfProjection } from '@goethe/core/internal/cursor'
+import { excuseHold } from '@goethe/core/internal/removal'
+import { Serial } from '@goethe/core/internal/support'
+import { warn } from '@goethe/core/internal/warnings'
 import { holdTopicsOf } from './hold-topics.js'
 import { OtherHolds } from './other-holds.js'
 import type { CheckedProjection } from './projection-options.js'

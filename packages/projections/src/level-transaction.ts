@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 import type { LevelOperation, LevelSublevel } from './level-database.js'
 
 /**

@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { checkNumber, checkOptions } from '@goethe/core/internal'
+import { checkNumber, checkOptions } from '@goethe/core/internal/arguments'
 import {
   type PGliteDatabase,
   guarded,

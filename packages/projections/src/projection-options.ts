@@ -6,7 +6,12 @@ import {
   type Redaction,
   systemClock,
 } from '@goethe/core'
-import { checkBoolean, checkNumber, checkOptions, describeValue } from '@goethe/core/internal'
+import {
+  checkBoolean,
+  checkNumber,
+  checkOptions,
+  describeValue,
+} from '@goethe/core/internal/arguments'
 import type { ProjectionStore } from './projection-store.js'
 
 /** An event without its content. If damage destroyed the event, it has `redacted.lost` and no type. */

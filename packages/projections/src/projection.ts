@@ -29,18 +29,17 @@ import {
   isGoetheError,
   systemClock,
 } from '@goethe/core'
+import { engineFactsOf, pause } from '@goethe/core/internal/api'
 import {
   type CheckedTopics,
-  abortedError,
   checkAwaited,
   checkOptions,
-  checkRead,
-  engineFactsOf,
   checkSignal,
   describeValue,
-  isCopyWithin,
-  pause,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { abortedError } from '@goethe/core/internal/basics'
+import { isCopyWithin } from '@goethe/core/internal/format'
+import { checkRead } from '@goethe/core/internal/read'
 import { Attempts } from './attempts.js'
 import { Backlog } from './backlog.js'
 import { Continuity } from './continuity.js'

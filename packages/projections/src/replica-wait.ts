@@ -1,6 +1,8 @@
 /** Waits until a lagging replica of PostgreSQL has an append. */
 import { type Clock, GoetheError, systemClock } from '@goethe/core'
-import { abortedError, doubledMs, elapsedMsOf, pause } from '@goethe/core/internal'
+import { pause } from '@goethe/core/internal/api'
+import { abortedError, elapsedMsOf } from '@goethe/core/internal/basics'
+import { doubledMs } from '@goethe/core/internal/support'
 import type { LogHistory } from './log-history.js'
 
 /** A request may be waiting. This is also the default deadline of a call. */

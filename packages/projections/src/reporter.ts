@@ -11,7 +11,7 @@ import {
   type ReadTopics,
   isGoetheError,
 } from '@goethe/core'
-import { textOfError } from '@goethe/core/internal'
+import { textOfError } from '@goethe/core/internal/consumer'
 import type { CheckedProjection } from './projection-options.js'
 
 /** Progress is reported at most this often, because each report is a write. */

@@ -1,14 +1,9 @@
 /** Compares the topics and queries with which two releases of an application run a projection. */
 import type { BasicLogApi, EventQueryItem, LogEvent, ReadOptions, ReadTopics } from '@goethe/core'
-import {
-  checkQuery,
-  checkReadTopics,
-  firstTopic,
-  isCopyWithin,
-  matchesEvent,
-  selects,
-  trimmedTopics,
-} from '@goethe/core/internal'
+import { checkQuery, checkReadTopics, matchesEvent, selects } from '@goethe/core/internal/arguments'
+import { isCopyWithin } from '@goethe/core/internal/format'
+import { firstTopic } from '@goethe/core/internal/read'
+import { trimmedTopics } from '@goethe/core/internal/removal'
 import type { Source } from './versions.js'
 
 /** True if both select the same events, however they are written. */

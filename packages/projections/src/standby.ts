@@ -4,7 +4,9 @@
  * nobody runs that code.
  */
 import { type BasicLogApi, GoetheError } from '@goethe/core'
-import { abortedError, doubledMs, elapsedMsOf, pause } from '@goethe/core/internal'
+import { pause } from '@goethe/core/internal/api'
+import { abortedError, elapsedMsOf } from '@goethe/core/internal/basics'
+import { doubledMs } from '@goethe/core/internal/support'
 import { Backlog } from './backlog.js'
 import type { Continuity } from './continuity.js'
 import type { LogHistory } from './log-history.js'

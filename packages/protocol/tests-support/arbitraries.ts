@@ -6,16 +6,16 @@ import {
   type GoetheErrorDetails,
   type Receipt,
 } from '@goethe/core'
+import { EventAttributes } from '@goethe/core/internal/api'
+import { errorCodes } from '@goethe/core/internal/basics'
 import {
   Block,
   BlockRange,
-  EventAttributes,
   blockHeaderBytes,
   encodeAttributes,
   encodeBlock,
-  errorCodes,
   payloadBytesInBlock,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/format'
 import { create, toBinary } from '@bufbuild/protobuf'
 import { crc32 } from 'node:zlib'
 import * as fc from 'fast-check'

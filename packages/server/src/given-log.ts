@@ -3,10 +3,10 @@ import { ArgumentError, type EventLog } from '@goethe/core'
 import {
   type EngineFacts,
   type ServedLayer,
-  checkAwaited,
   engineFactsOf,
   servedLayerKey,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/api'
+import { checkAwaited } from '@goethe/core/internal/arguments'
 import type { PostgresLog } from '@goethe/postgres'
 import { framingBytes } from './config/config-check.js'
 import type { Config } from './config/config.js'

@@ -7,12 +7,12 @@ import type { TopicSelector } from '@goethe/core'
 import {
   type CheckedTopics,
   isLetterTopic,
-  letterTopicOf,
   lettersEnd,
   nameBytes,
   prefixCovers,
   sourceOf,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { letterTopicOf } from '@goethe/core/internal/consumer'
 import type { Grant, Identity, Right } from './identity.js'
 
 /** The topics that a pattern matches. */

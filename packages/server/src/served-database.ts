@@ -1,4 +1,4 @@
-import type { Finding } from '@goethe/core/internal'
+import type { Finding } from '@goethe/core/internal/support'
 import type { Identity } from './identity.js'
 import type { PolledWorkers, WorkerStream } from './served-workers.js'
 

@@ -2,7 +2,7 @@
  * Assembles a server without its ports. It starts the parts in order, and each started part adds a step that stops
  * it; stopping runs these steps in reverse.
  */
-import { needsTypesKey } from '@goethe/core/internal'
+import { needsTypesKey } from '@goethe/core/internal/api'
 import { setMaxListeners } from 'node:events'
 import type { Clock } from '@goethe/core'
 import { Admission } from './limits/admission.js'

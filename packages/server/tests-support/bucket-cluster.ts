@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises'
 import { clusterBucket } from '@goethe/bucket'
 import type { EventLog, LogBucket } from '@goethe/core'
-import { isPackKey } from '@goethe/core/internal'
+import { isPackKey } from '@goethe/core/internal/level'
 import { expect, vi } from 'vitest'
 import { isOfLog } from '../../bucket/src/cluster/log-entries.js'
 import { textOfKey } from '../../bucket/src/format/changes.js'

@@ -3,7 +3,7 @@
  * process. Nothing that it does for other processes keeps it alive, so a script exits when it is done.
  */
 import type { Clock } from '@goethe/core'
-import { isPromise } from '@goethe/core/internal'
+import { isPromise } from '@goethe/core/internal/support'
 
 export class KeepAlive {
   /** It never fires. It keeps the process alive while it is referenced, which is while `#waiting` is above 0. */

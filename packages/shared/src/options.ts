@@ -1,7 +1,7 @@
 /** The options of a shared log. Those of the owner apply to all processes. */
 import type { ServerStatus } from '@goethe/client'
 import { ArgumentError } from '@goethe/core'
-import { checkLogOptions } from '@goethe/core/internal'
+import { checkLogOptions } from '@goethe/core/internal/level'
 import type { OpenLogOptions } from '@goethe/store'
 
 export interface SharedLogOptions extends Omit<OpenLogOptions, 'readOnly'> {

@@ -11,7 +11,7 @@ import { accessSync, constants } from 'node:fs'
 import { type Socket, connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type EventLog, GoetheError, isGoetheError } from '@goethe/core'
-import { RunningHandlers, shareHandlers } from '@goethe/core/internal'
+import { RunningHandlers, shareHandlers } from '@goethe/core/internal/consumer'
 import {
   LostFiles,
   type PinnedDirectory,

@@ -1,6 +1,6 @@
 /** What a process knows of the log's history. Each new owner must have all of it. */
 import type { EventLogApi, Receipt } from '@goethe/core'
-import { pointOfId } from '@goethe/core/internal'
+import { pointOfId } from '@goethe/core/internal/arguments'
 
 export class SeenHistory {
   /** The last point of an owner that this process has accepted. */

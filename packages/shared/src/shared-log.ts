@@ -8,7 +8,8 @@ import {
   type Retention,
   type TopicSelector,
 } from '@goethe/core'
-import { erasing, shareRetentions } from '@goethe/core/internal'
+import { erasing } from '@goethe/core/internal/decide'
+import { shareRetentions } from '@goethe/core/internal/removal'
 import { KeepAlive } from './keep-alive.js'
 import { type SharedLogOptions, inheritedOptions, unmetOptions } from './options.js'
 import type { Participant } from './participant.js'

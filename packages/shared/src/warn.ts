@@ -1,4 +1,4 @@
-import { emitWarning } from '@goethe/core/internal'
+import { emitWarning } from '@goethe/core/internal/warnings'
 
 /** Reports a problem that belongs to no call. */
 export function warn(message: string): void {

@@ -6,7 +6,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, readdirSync, unlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { BoundedMap } from '@goethe/core/internal'
+import { BoundedMap } from '@goethe/core/internal/support'
 
 /** The owner forgets the token that was not used for longest. That many need about 10 MB. */
 const tokensMax = 100_000

@@ -2,7 +2,7 @@
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { EventLog, type GoetheError } from '@goethe/core'
-import { Block } from '@goethe/core/internal'
+import { Block } from '@goethe/core/internal/format'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mergedBlocks, unmergedBlocks } from '../../core/src/level/plugins/merges/tuning.js'

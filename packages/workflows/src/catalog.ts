@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal'
+import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal/arguments'
 import { checkFunction, checkId, checkTags } from './checks.js'
 import { started } from './journal/changes.js'
 import { type Draft, type RunData, format as highestFormat } from './journal/stored-form.js'

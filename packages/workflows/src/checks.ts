@@ -1,6 +1,7 @@
 /** Checks of the arguments that the journal stores. */
 import { ArgumentError } from '@goethe/core'
-import { bytesOfText, checkLabel, describeValue } from '@goethe/core/internal'
+import { checkLabel, describeValue } from '@goethe/core/internal/arguments'
+import { bytesOfText } from '@goethe/core/internal/text'
 import { erasureTagsMax, foreverMs, idBytesMax, nameBytesMax } from './limits.js'
 
 export function checkId(id: string): void {

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { BasicLogApi, Delivery, DisposableReader } from '@goethe/core'
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { inMemory } from '../tests-support/logs.js'
 import { replacing } from '../tests-support/rival.js'

@@ -1,5 +1,5 @@
 import { GoetheError } from '@goethe/core'
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import { expect, test } from 'vitest'
 import { inMemory } from '../tests-support/logs.js'
 import { type Image, boot } from '../tests-support/memory-image.js'

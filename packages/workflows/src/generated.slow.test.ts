@@ -1,5 +1,5 @@
 /** More seeds: `GOETHE_TEST_RUNS=100 npm test -- workflows/src/generated`. A failure prints how to repeat its seed. */
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import { test } from 'vitest'
 import type { Random } from '../../core/tests-support/random.js'
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'

@@ -1,5 +1,5 @@
 import type { BasicLogApi, WarningCode } from '@goethe/core'
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { expect, onTestFinished, vi } from 'vitest'
 import {

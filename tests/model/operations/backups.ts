@@ -5,7 +5,7 @@ import {
   type EventLogApi,
   type TopicDescription,
 } from '@goethe/core'
-import { readExport } from '@goethe/core/engine'
+import { readExport } from '@goethe/core/internal/backup'
 import { steadyLevel } from '../../../packages/core/tests-support/unsteady-level.js'
 import { check, checkEqual } from '../check.js'
 import { judgeRead } from '../history/answers.js'

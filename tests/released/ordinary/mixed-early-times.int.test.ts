@@ -1,6 +1,6 @@
 /** Times before 1970 between today's code and the last release, which must never store or show another time for them. */
 import type { BasicLogApi } from '@goethe/core'
-import { silenceWarnings } from '@goethe/core/engine'
+import { silenceWarnings } from '@goethe/core/internal/warnings'
 import { MemoryLevel } from 'memory-level'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import {

@@ -2,7 +2,7 @@
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { EventLog } from '@goethe/core'
-import { logFeatures } from '@goethe/core/internal'
+import { logFeatures } from '@goethe/core/internal/format'
 import { manualClock } from '@goethe/core/testing'
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { copyLog } from '../../../packages/core/conformance/support.js'

@@ -3,7 +3,7 @@
  * copy ends. Then it *claims* the bucket: it appends a link, one of the numbered uploads that form the bucket's chain,
  * which fences the previous writer. The result is a `Shipper`, which does the uploads.
  */
-import type { EpochNames, LeaderJournal } from '@goethe/core/internal'
+import type { EpochNames, LeaderJournal } from '@goethe/core/internal/level'
 import { anotherLog } from '../directory/log-directory.js'
 import type { Link } from '../format/link.js'
 import { unusable } from '../objects/object-store.js'

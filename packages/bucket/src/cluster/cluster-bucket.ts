@@ -1,5 +1,5 @@
 import type { Clock } from '@goethe/core'
-import type { ClusterBucket } from '@goethe/core/internal'
+import type { ClusterBucket } from '@goethe/core/internal/level'
 import { type BucketOptions, bucketSettings } from '../options.js'
 import { checkpointNumbers, firstLink } from '../reading/checkpoints.js'
 import { LeaderTurn } from './leader-turn.js'

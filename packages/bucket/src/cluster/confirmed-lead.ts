@@ -3,7 +3,7 @@
  * successor. So it can speak only for the writes that were acknowledged before that moment.
  */
 import type { GoetheError } from '@goethe/core'
-import type { LeaderJournal } from '@goethe/core/internal'
+import type { LeaderJournal } from '@goethe/core/internal/level'
 import type { Bucket, Moment } from '../objects/bucket.js'
 import { bucketError } from '../objects/bucket-error.js'
 

@@ -3,7 +3,7 @@
  * sequence number (`lsn`) and epoch. A link is one upload, and a gap is a range of writes that no link has, so that
  * only a snapshot can supply them.
  */
-import type { EpochNames, JournalPlace, LeaderJournal } from '@goethe/core/internal'
+import type { EpochNames, JournalPlace, LeaderJournal } from '@goethe/core/internal/level'
 import type { Link } from '../format/link.js'
 import type { BucketSettings } from '../options.js'
 import type { Shipped, Snapshot, Source } from '../writing/source.js'

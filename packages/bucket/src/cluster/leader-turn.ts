@@ -9,7 +9,7 @@ import {
   type BucketTurnListener,
   EpochNames,
   type LeaderJournal,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/level'
 import { Jobs } from '../jobs.js'
 import type { BucketSettings } from '../options.js'
 import type { Shipper } from '../writing/shipper.js'

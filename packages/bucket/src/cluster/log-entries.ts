@@ -5,7 +5,7 @@ import {
   logIdKey,
   logIdOfEntry,
   restoreMarkKey,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/level'
 import { textOfKey } from '../format/changes.js'
 
 const clusterKeys = [restoreMarkKey, epochNamesKey]

@@ -1,4 +1,4 @@
-import type { LeaderJournal } from '@goethe/core/internal'
+import type { LeaderJournal } from '@goethe/core/internal/level'
 import { expect, test } from 'vitest'
 import type { Link } from '../format/link.js'
 import { type ClusterPosition, continuedPosition } from './positions.js'

@@ -9,12 +9,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { GoetheError } from '@goethe/core'
-import {
-  type EpochName,
-  type JournalPlace,
-  type LeaderJournal,
-  epochNamesMax,
-} from '@goethe/core/internal'
+import { epochNamesMax } from '@goethe/core/internal/basics'
+import type { EpochName, JournalPlace, LeaderJournal } from '@goethe/core/internal/level'
 import type { Link } from '../format/link.js'
 import { bucketError } from '../objects/bucket-error.js'
 

@@ -1,4 +1,4 @@
-import type { JournalOperation, LeaderJournal } from '@goethe/core/internal'
+import type { JournalOperation, LeaderJournal } from '@goethe/core/internal/level'
 import { expect, test } from 'vitest'
 import { textOfKey } from '../format/changes.js'
 import { RestoringCluster } from './restoring-cluster.js'

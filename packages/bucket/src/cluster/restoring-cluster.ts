@@ -10,7 +10,7 @@ import {
   replicatedFormatEntry,
   restoreMarkKey,
   writtenOncePrefixes,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/level'
 import { differences } from '../directory/differences.js'
 import { isErasureEnd, fullErasure } from '../directory/log-directory.js'
 import { type Operation, textOfKey } from '../format/changes.js'

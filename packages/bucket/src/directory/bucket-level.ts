@@ -1,5 +1,5 @@
 import { type GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
-import { writtenOncePrefixes } from '@goethe/core/internal'
+import { writtenOncePrefixes } from '@goethe/core/internal/level'
 import { SegmentLevel, type SegmentLevelOptions } from '@goethe/store'
 import { bucketError } from '../objects/bucket-error.js'
 

@@ -15,7 +15,7 @@ import {
   logIdOfEntry,
   packPrefixes,
   pendingErasureOfAll,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/level'
 import type { UploadPosition, Position, Turn, WriteOperation } from '@goethe/store'
 import { type Operation, textOfKey } from '../format/changes.js'
 import type { Link } from '../format/link.js'

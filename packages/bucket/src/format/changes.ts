@@ -2,7 +2,8 @@
  * The net result of some batches: for each key its last value, or that it was deleted. It is the body of a link (an
  * incremental upload) and of a part (a piece of a checkpoint). docs/internals/storage.md has the encoding.
  */
-import { crc32Of, isPackKey, putVarint, varintEnd, varintOf } from '@goethe/core/internal'
+import { crc32Of, putVarint, varintEnd, varintOf } from '@goethe/core/internal/format'
+import { isPackKey } from '@goethe/core/internal/level'
 import { compress, decompress } from './compression.js'
 
 export type Operation =

@@ -1,6 +1,7 @@
 /** Adds to an object store what every user of it needs: retries, and an end to all waiting. */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
-import { backoffMs, startWait } from '@goethe/core/internal'
+import { startWait } from '@goethe/core/internal/api'
+import { backoffMs } from '@goethe/core/internal/support'
 import { BucketTime } from './bucket-time.js'
 import {
   type ListedObject,

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { ArgumentError, systemClock } from '@goethe/core'
-import { checkBoolean } from '@goethe/core/internal'
+import { checkBoolean } from '@goethe/core/internal/arguments'
 import type { AwsSearch } from './aws-credentials.js'
 import { type Settings, authoritiesOf, serverChoiceOf } from './aws-settings.js'
 import { FileObjects } from './file-objects.js'

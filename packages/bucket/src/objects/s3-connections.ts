@@ -3,7 +3,7 @@ import http from 'node:http'
 import https from 'node:https'
 import { type Socket, isIP } from 'node:net'
 import { type Clock, systemClock } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/internal'
+import { elapsedMsOf } from '@goethe/core/internal/basics'
 import { ConnectGaps } from './connect-gaps.js'
 
 export interface Request {

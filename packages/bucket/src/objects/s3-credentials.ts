@@ -1,6 +1,6 @@
 /** Keeps the credentials of a bucket, and renews them in time. A source that fails or hangs is asked again. */
 import type { Clock, GoetheError } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/internal'
+import { elapsedMsOf } from '@goethe/core/internal/basics'
 import { unavailable } from './object-store.js'
 import { bucketError } from './bucket-error.js'
 

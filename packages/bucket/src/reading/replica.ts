@@ -3,7 +3,7 @@
  * uploads. It mostly asks for them by name, which is cheap, and lists them only if some may have been deleted.
  */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import { names } from '../format/names.js'
 import { Jobs } from '../jobs.js'
 import type { Moment } from '../objects/bucket.js'

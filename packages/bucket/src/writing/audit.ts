@@ -4,7 +4,7 @@
  * *suspicion*, which is any sign that objects were lost, it covers everything.
  */
 import type { GoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import { getCheckpoint, noBody } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'

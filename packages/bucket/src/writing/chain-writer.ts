@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { GoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import {
   type Link,
   type LinkHeader,

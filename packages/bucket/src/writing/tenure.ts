@@ -3,7 +3,7 @@
  * until `Doorkeeper` has polled the bucket again. It also happens while the writer *rests*: it has released the bucket
  * because the program seemed to end.
  */
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import type { BucketSettings } from '../options.js'
 import type { ChainWriter } from './chain-writer.js'
 import type { Doorkeeper } from './doorkeeper.js'

@@ -4,7 +4,7 @@
  * is one numbered upload.
  */
 import { type GoetheError, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import { numberIn } from '../format/names.js'
 import type { BucketSettings } from '../options.js'
 import { earliestTime, listCheckpoints } from '../reading/checkpoints.js'

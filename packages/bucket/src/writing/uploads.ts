@@ -4,7 +4,7 @@
  * bucket lacks, the chain has a *gap*, which only a checkpoint can close.
  */
 import { GoetheError, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import { Changes } from '../format/changes.js'
 import type { Link } from '../format/link.js'
 import type { Moment } from '../objects/bucket.js'

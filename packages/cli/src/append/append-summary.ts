@@ -1,5 +1,5 @@
 /** Prints the result of `append` and `import`, and after a failed `append` the command that continues it. */
-import { formatCount, plural } from '@goethe/core/internal'
+import { formatCount, plural } from '@goethe/core/internal/text'
 import { type Appended, InputError } from '@goethe/input'
 import type { Command } from 'commander'
 import { conflictOptions } from '../arguments/conflict-options.js'

@@ -1,5 +1,6 @@
 /** Describes the events that a dry run would have appended. */
-import { dateOf, plural } from '@goethe/core/internal'
+import { dateOf } from '@goethe/core/internal/basics'
+import { plural } from '@goethe/core/internal/text'
 import type { InputEvent } from '@goethe/input'
 import { escapeControls, payloadFields, showPayload } from '../output/payload.js'
 

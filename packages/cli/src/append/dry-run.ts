@@ -1,6 +1,6 @@
 /** Reads and checks an input as `append` or `import` would, and stores nothing. */
 import type { EventLogApi } from '@goethe/core'
-import { plural } from '@goethe/core/internal'
+import { plural } from '@goethe/core/internal/text'
 import { type ImportPlan, type InputError, RowTrial } from '@goethe/input'
 import { type LogCommandOptions, isJson } from '../opening/log-command.js'
 import { placeOf } from '../opening/log-place.js'

@@ -3,7 +3,7 @@
  * times that are ambiguous because summer time ends. A pipe cannot be read twice, so it gets no such preview.
  */
 import type { EventLogApi, LogEvent } from '@goethe/core'
-import { eventBytesMaxDefault } from '@goethe/core/internal'
+import { eventBytesMaxDefault } from '@goethe/core/internal/basics'
 import {
   type EventOptions,
   type EventParser,

@@ -4,7 +4,7 @@
  * stored.
  */
 import type { EventLogApi } from '@goethe/core'
-import { plural } from '@goethe/core/internal'
+import { plural } from '@goethe/core/internal/text'
 import {
   BatchAppender,
   type EventOptions,

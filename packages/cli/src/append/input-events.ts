@@ -5,7 +5,7 @@
  * two passes a row belongs to, so such a row is held back until a later one settles that.
  */
 import type { EventLogApi } from '@goethe/core'
-import { eventBytesMaxDefault } from '@goethe/core/internal'
+import { eventBytesMaxDefault } from '@goethe/core/internal/basics'
 import {
   type BadRow,
   type EventOptions,

@@ -2,7 +2,7 @@
  * Accounts for the rows that --skip-bad-rows leaves out. The choice never depends on the log's events, so a command that
  * continues an interrupted one leaves out the same rows.
  */
-import { formatCount, plural } from '@goethe/core/internal'
+import { formatCount, plural } from '@goethe/core/internal/text'
 import type { BadRow, InputError, InputEvent } from '@goethe/input'
 import { Failure } from '../output/failure.js'
 import type { Output } from '../output/output.js'

@@ -3,12 +3,9 @@
  * decides about a real append, because its clock and its limits may differ from those of the command.
  */
 import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
-import {
-  eventBytesMaxDefault,
-  formatCount,
-  futureTimeMsMax,
-  nameBytes,
-} from '@goethe/core/internal'
+import { nameBytes } from '@goethe/core/internal/arguments'
+import { eventBytesMaxDefault, futureTimeMsMax } from '@goethe/core/internal/basics'
+import { formatCount } from '@goethe/core/internal/text'
 import { InputError, type InputEvent, type InputRecord } from '@goethe/input'
 import { linesOfError } from '../output/failure.js'
 import { skipAdvice, withAdvice } from './row-advice.js'

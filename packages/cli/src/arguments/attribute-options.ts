@@ -1,4 +1,5 @@
-import { type EventAttributes, checkAppend } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import { checkAppend } from '@goethe/core/internal/append'
 import { isJson, lostNumberOfJson } from '@goethe/protocol/text'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { checked, parseTag, parseType } from './event-label.js'

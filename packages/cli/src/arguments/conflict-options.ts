@@ -1,5 +1,5 @@
 import type { ConflictingEvents } from '@goethe/core'
-import { checkSelector } from '@goethe/core/internal'
+import { checkSelector } from '@goethe/core/internal/arguments'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { checked, parseTag, parseType } from './event-label.js'
 import { parseEventId } from './event-id.js'

@@ -1,4 +1,4 @@
-import { durationInWords, formatDuration } from '@goethe/core/internal'
+import { durationInWords, formatDuration } from '@goethe/core/internal/text'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseAge, parseDuration, parsePositiveDuration } from './duration.js'

@@ -1,4 +1,4 @@
-import { ageOfText, durationOfText } from '@goethe/core/internal'
+import { ageOfText, durationOfText } from '@goethe/core/internal/text'
 import { InvalidArgumentError } from 'commander'
 import { valueOfText } from './parsed-text.js'
 

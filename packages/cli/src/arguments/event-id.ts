@@ -1,4 +1,4 @@
-import { eventIdOfText } from '@goethe/core/internal'
+import { eventIdOfText } from '@goethe/core/internal/arguments'
 import { valueOfText } from './parsed-text.js'
 
 /** Parses the id of an event from decimal digits. */

@@ -1,6 +1,6 @@
 /** Parses the types and tags of the command line, and catches several of them that were passed as one. */
 import { ArgumentError } from '@goethe/core'
-import { checkQuery } from '@goethe/core/internal'
+import { checkQuery } from '@goethe/core/internal/arguments'
 import { type Command, InvalidArgumentError } from 'commander'
 
 /** Parses the type of an event. */

@@ -8,7 +8,8 @@ import type {
   TimeInput,
   TopicSelector,
 } from '@goethe/core'
-import { dateOf, futureTimeMsMax, isTime, timeMin } from '@goethe/core/internal'
+import { isTime, timeMin } from '@goethe/core/internal/arguments'
+import { dateOf, futureTimeMsMax } from '@goethe/core/internal/basics'
 import { type Command, Option } from 'commander'
 import { consistencyOption } from './consistency-option.js'
 import { type MatchOptions, matchOf, withMatchOptions } from './match-options.js'

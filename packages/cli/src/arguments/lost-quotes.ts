@@ -1,4 +1,4 @@
-import { warn } from '@goethe/core/internal'
+import { warn } from '@goethe/core/internal/warnings'
 import type { Shell } from '../shell.js'
 
 /** cmd.exe keeps the single quotes of `'{"item":"Faust"}'`, and splits it at spaces. */

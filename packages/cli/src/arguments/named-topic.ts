@@ -4,7 +4,7 @@ import {
   GoetheError,
   type TopicSelector,
 } from '@goethe/core'
-import { isOverSeveral } from '@goethe/core/internal'
+import { isOverSeveral } from '@goethe/core/internal/arguments'
 import { parseSelector } from './position.js'
 
 /**

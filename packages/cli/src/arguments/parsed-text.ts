@@ -1,4 +1,4 @@
-import type { ParsedText } from '@goethe/core/internal'
+import type { ParsedText } from '@goethe/core/internal/text'
 import { InvalidArgumentError } from 'commander'
 
 /** Returns the value of a parsed argument, or throws a usage error that says what was expected. */

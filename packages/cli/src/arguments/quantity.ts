@@ -1,4 +1,4 @@
-import { sizeOfText } from '@goethe/core/internal'
+import { sizeOfText } from '@goethe/core/internal/text'
 import { InvalidArgumentError } from 'commander'
 import { valueOfText } from './parsed-text.js'
 

@@ -1,5 +1,5 @@
 import type { LogEvent } from '@goethe/core'
-import { dateOf, nanoseconds } from '@goethe/core/internal'
+import { dateOf, nanoseconds } from '@goethe/core/internal/basics'
 
 /** Formats a date in ISO 8601, and leaves out milliseconds that are zero. */
 export function formatTime(date: Date): string {

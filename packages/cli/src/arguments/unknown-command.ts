@@ -1,4 +1,4 @@
-import { nearest } from '@goethe/core/internal'
+import { nearest } from '@goethe/core/internal/api'
 import type { Command } from 'commander'
 
 /** Maps commands of other programs to the equivalent command of this one. */

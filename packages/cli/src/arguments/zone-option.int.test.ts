@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { TimeZone, positionInUtc } from '@goethe/core/internal'
+import { TimeZone, positionInUtc } from '@goethe/core/internal/arguments'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'

@@ -1,5 +1,5 @@
 /** The option --time-zone of commands that take times as positions. */
-import { TimeZone, isAmbiguousZone, positionInUtc } from '@goethe/core/internal'
+import { TimeZone, isAmbiguousZone, positionInUtc } from '@goethe/core/internal/arguments'
 import { type Command, InvalidArgumentError } from 'commander'
 
 export interface ZoneOptions {

@@ -6,7 +6,7 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { rename, stat } from 'node:fs/promises'
 import { type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
-import { type ExportOrigin, originOfExport } from '@goethe/core/internal'
+import { type ExportOrigin, originOfExport } from '@goethe/core/internal/backup'
 import { exportRefusal } from './export-refusal.js'
 import { Failure, messageOf } from '../output/failure.js'
 

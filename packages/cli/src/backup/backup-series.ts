@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
-import { exportEndBytesMax, isEndOfExport, originOfExport } from '@goethe/core/internal'
+import { exportEndBytesMax, isEndOfExport, originOfExport } from '@goethe/core/internal/backup'
 import { Failure } from '../output/failure.js'
 import { type BackupName, backupChain, logStart } from './backup-name.js'
 import { exportRefusal } from './export-refusal.js'

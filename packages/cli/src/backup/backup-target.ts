@@ -2,7 +2,7 @@
 import { mkdir, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import type { ByteSink, EventLogApi, TransferResult } from '@goethe/core'
-import { exportEndBytesMax, recordsHashOf } from '@goethe/core/internal'
+import { exportEndBytesMax, recordsHashOf } from '@goethe/core/internal/backup'
 import { type BackupName, backupName, backupsIn } from './backup-name.js'
 import { checkReplacement, setAside } from './backup-replacement.js'
 import {

@@ -1,7 +1,7 @@
 /** Restores the backups of one directory in their order. */
 import { createReadStream } from 'node:fs'
 import { type GoetheError, isGoetheError } from '@goethe/core'
-import { originOfExport } from '@goethe/core/internal'
+import { originOfExport } from '@goethe/core/internal/backup'
 
 /**
  * A standby refuses a backup that an earlier release wrote if that backup may be older than the standby's cursors. That

@@ -1,5 +1,5 @@
 import type { ClusterStatus } from '@goethe/client'
-import { formatCount, formatDuration } from '@goethe/core/internal'
+import { formatCount, formatDuration } from '@goethe/core/internal/text'
 
 /** The progress of a member on its way into the in-sync set. */
 export interface Arrival {

@@ -1,5 +1,5 @@
 import { type EventLogApi, GoetheError, isGoetheError } from '@goethe/core'
-import { formatSize, plural } from '@goethe/core/internal'
+import { formatSize, plural } from '@goethe/core/internal/text'
 import { type Command, Option } from 'commander'
 import { countEvents } from '../listing/all-topics.js'
 import { otherHistory } from '../backup/backup-series.js'

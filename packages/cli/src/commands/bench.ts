@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { type Durability, type EventLogApi, isGoetheError } from '@goethe/core'
-import { formatCount, formatDuration, formatSize } from '@goethe/core/internal'
+import { formatCount, formatDuration, formatSize } from '@goethe/core/internal/text'
 import { type Command, Option } from 'commander'
 import { type BenchResult, runBench } from '../bench/bench-run.js'
 import { durabilityText } from '../output/durability-text.js'

@@ -1,5 +1,5 @@
 import type { ServerStatus } from '@goethe/client'
-import { formatDuration, formatSize, plural } from '@goethe/core/internal'
+import { formatDuration, formatSize, plural } from '@goethe/core/internal/text'
 import { Command } from 'commander'
 import { formatTime } from '../arguments/time.js'
 import {

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Client } from '@goethe/client'
-import { formatDuration } from '@goethe/core/internal'
+import { formatDuration } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { type Arrival, arrivalOf } from '../cluster/arrival.js'
 import { withCluster } from '../cluster/cluster-call.js'

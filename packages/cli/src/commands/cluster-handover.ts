@@ -1,4 +1,4 @@
-import { formatDuration } from '@goethe/core/internal'
+import { formatDuration } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { withCluster } from '../cluster/cluster-call.js'
 import { Failure } from '../output/failure.js'

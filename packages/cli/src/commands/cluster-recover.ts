@@ -5,7 +5,7 @@
  * names the leader, as with --cluster static.
  */
 import type { ClusterMember, ClusterStatus } from '@goethe/client'
-import { formatCount } from '@goethe/core/internal'
+import { formatCount } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { withCluster } from '../cluster/cluster-call.js'
 import { confirm } from '../removal/confirm.js'

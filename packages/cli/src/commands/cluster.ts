@@ -1,5 +1,5 @@
 import type { ClusterMember, ClusterStatus } from '@goethe/client'
-import { formatCount, formatDuration } from '@goethe/core/internal'
+import { formatCount, formatDuration } from '@goethe/core/internal/text'
 import { Command } from 'commander'
 import { withCluster } from '../cluster/cluster-call.js'
 import { confirm } from '../removal/confirm.js'

@@ -1,10 +1,7 @@
 import type { ConsumerApi, ConsumerOptions, EventLogApi, TopicSelector } from '@goethe/core'
-import {
-  checkCursorChange,
-  checkCursorTopics,
-  isOverSeveral,
-  runAckTimeoutMsMin,
-} from '@goethe/core/internal'
+import { checkCursorTopics, isOverSeveral } from '@goethe/core/internal/arguments'
+import { runAckTimeoutMsMin } from '@goethe/core/internal/basics'
+import { checkCursorChange } from '@goethe/core/internal/cursor'
 import { type Command, Option } from 'commander'
 import { type DeliveryHandler, runDeliveries } from '../consume/delivery-loop.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'

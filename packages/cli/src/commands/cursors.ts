@@ -6,14 +6,10 @@ import type {
   LimitDescription,
   RunningEvent,
 } from '@goethe/core'
-import {
-  formatCount,
-  formatDuration,
-  isOverSeveral,
-  originOf,
-  plural,
-  shownLag,
-} from '@goethe/core/internal'
+import { isOverSeveral } from '@goethe/core/internal/arguments'
+import { shownLag } from '@goethe/core/internal/cursor'
+import { originOf } from '@goethe/core/internal/format'
+import { formatCount, formatDuration, plural } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { cursorPages } from '../listing/cursor-pages.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

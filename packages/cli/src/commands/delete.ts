@@ -1,5 +1,7 @@
 import { type DeleteTopicOptions, type EventLogApi, isGoetheError } from '@goethe/core'
-import { checkCursorChange, isOverSeveral, plural, timeMin } from '@goethe/core/internal'
+import { isOverSeveral, timeMin } from '@goethe/core/internal/arguments'
+import { checkCursorChange } from '@goethe/core/internal/cursor'
+import { plural } from '@goethe/core/internal/text'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { confirm } from '../removal/confirm.js'
 import { type NamedConsumer, namedConsumer } from '../removal/named-consumer.js'

@@ -1,5 +1,5 @@
 import type { ConsistencyOptions, EventPlace, TopicDescription } from '@goethe/core'
-import { formatCount, formatSize } from '@goethe/core/internal'
+import { formatCount, formatSize } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { consistencyOption } from '../arguments/consistency-option.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

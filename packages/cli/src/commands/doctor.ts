@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
-import { type Finding, plural } from '@goethe/core/internal'
+import type { Finding } from '@goethe/core/internal/support'
+import { plural } from '@goethe/core/internal/text'
 import { type BucketPlaceOptions, bucketOf, withBucketOptions } from '../opening/bucket-place.js'
 import { examineBucket } from '../doctor/doctor-bucket.js'
 import { examineDirectory } from '../doctor/doctor-directory.js'

@@ -1,5 +1,5 @@
 import { type ExpireResult, type ExpiryLog, expireTopics, isGoetheError } from '@goethe/core'
-import { plural } from '@goethe/core/internal'
+import { plural } from '@goethe/core/internal/text'
 import { type Command, InvalidArgumentError } from 'commander'
 import { parseAge } from '../arguments/duration.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createGzip } from 'node:zlib'
 import type { LogEvent, TopicSelector } from '@goethe/core'
-import { plural } from '@goethe/core/internal'
+import { plural } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import {
   type CsvOptions,

@@ -1,11 +1,7 @@
 import type { HistogramBucket, HistogramOptions, TopicSelector } from '@goethe/core'
-import {
-  TimeZone,
-  bucketWidthOfText,
-  formatCount,
-  formatSize,
-  timeArgument,
-} from '@goethe/core/internal'
+import { bucketWidthOfText } from '@goethe/core/internal/api'
+import { TimeZone, timeArgument } from '@goethe/core/internal/arguments'
+import { formatCount, formatSize } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'

@@ -1,5 +1,6 @@
 import type { TopicSelector } from '@goethe/core'
-import { checkCursorChange, checkCursorTopics, describeTopics } from '@goethe/core/internal'
+import { checkCursorTopics, describeTopics } from '@goethe/core/internal/arguments'
+import { checkCursorChange } from '@goethe/core/internal/cursor'
 import type { Command } from 'commander'
 import { parseSelector } from '../arguments/position.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

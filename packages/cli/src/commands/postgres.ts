@@ -1,4 +1,4 @@
-import { formatDuration } from '@goethe/core/internal'
+import { formatDuration } from '@goethe/core/internal/text'
 import { Command } from 'commander'
 import { type LogCommandOptions, formatOptions, isJson } from '../opening/log-command.js'
 import {

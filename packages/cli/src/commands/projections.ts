@@ -4,7 +4,8 @@ import {
   type ProjectionDescription,
   type ReadTopics,
 } from '@goethe/core'
-import { formatCount, isTopicList, plural } from '@goethe/core/internal'
+import { isTopicList } from '@goethe/core/internal/arguments'
+import { formatCount, plural } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { formatTime } from '../arguments/time.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

@@ -1,5 +1,5 @@
 import { isGoetheError } from '@goethe/core'
-import { formatCount, plural } from '@goethe/core/internal'
+import { formatCount, plural } from '@goethe/core/internal/text'
 import type { RepairNote, RepairReport } from '@goethe/core/repair'
 import { Command } from 'commander'
 import { repairLog } from '../opening/directory-openers.js'

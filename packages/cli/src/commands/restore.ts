@@ -6,7 +6,8 @@ import {
   type TransferResult,
   isGoetheError,
 } from '@goethe/core'
-import { formatSize, hasLoss, plural } from '@goethe/core/internal'
+import { hasLoss } from '@goethe/core/internal/history'
+import { formatSize, plural } from '@goethe/core/internal/text'
 import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
 import { idOrTimeParser } from '../arguments/position.js'

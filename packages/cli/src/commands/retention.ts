@@ -1,5 +1,6 @@
 import { type EventLogApi, type RemovalPreview, type Retention, isGoetheError } from '@goethe/core'
-import { plural, retentionNotice } from '@goethe/core/internal'
+import { retentionNotice } from '@goethe/core/internal/removal'
+import { plural } from '@goethe/core/internal/text'
 import { type Command, Option } from 'commander'
 import { canAsk, confirm } from '../removal/confirm.js'
 import { parseAge } from '../arguments/duration.js'

@@ -1,5 +1,6 @@
 import type { TopicSelector } from '@goethe/core'
-import { checkCursorTopics, describeTopics, plural } from '@goethe/core/internal'
+import { checkCursorTopics, describeTopics } from '@goethe/core/internal/arguments'
+import { plural } from '@goethe/core/internal/text'
 import { type Command, InvalidArgumentError } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseSelector } from '../arguments/position.js'

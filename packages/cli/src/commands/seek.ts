@@ -1,11 +1,7 @@
 import type { CursorStart, EventLogApi, LogEvent, PositionInput, SeekOptions } from '@goethe/core'
-import {
-  checkCursorChange,
-  checkCursorTopics,
-  isOverSeveral,
-  plural,
-  positionInUtc,
-} from '@goethe/core/internal'
+import { checkCursorTopics, isOverSeveral, positionInUtc } from '@goethe/core/internal/arguments'
+import { checkCursorChange } from '@goethe/core/internal/cursor'
+import { plural } from '@goethe/core/internal/text'
 import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'

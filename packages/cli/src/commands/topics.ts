@@ -1,5 +1,5 @@
 import type { EventLogApi, TopicDescription } from '@goethe/core'
-import { formatCount, formatSize } from '@goethe/core/internal'
+import { formatCount, formatSize } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { mapSome, topicPages } from '../listing/all-topics.js'
 import { ifAllowed } from '../listing/if-allowed.js'

@@ -1,5 +1,5 @@
 import type { VerifyStep } from '@goethe/core'
-import { formatCount, plural } from '@goethe/core/internal'
+import { formatCount, plural } from '@goethe/core/internal/text'
 import type { Command } from 'commander'
 import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

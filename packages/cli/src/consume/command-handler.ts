@@ -1,7 +1,8 @@
 /** Handles deliveries with the command of `goethe consume --exec`. */
 import { type Delivery, type TopicSelector, systemClock } from '@goethe/core'
-import { letterTopicOf } from '@goethe/core/engine'
-import { checkConsumerOptions, formatDuration, onAbort } from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
+import { letterTopicOf, checkConsumerOptions } from '@goethe/core/internal/consumer'
+import { formatDuration } from '@goethe/core/internal/text'
 import type { DeliveryHandler } from './delivery-loop.js'
 import { isByEnding, runForEvent } from './event-command.js'
 import { messageOf } from '../output/failure.js'

@@ -13,13 +13,10 @@ import {
   type ReplayResult,
   isGoetheError,
 } from '@goethe/core'
-import {
-  discardedLettersMax,
-  isLetterTopic,
-  originOf,
-  plural,
-  replayConsumer,
-} from '@goethe/core/internal'
+import { isLetterTopic, replayConsumer } from '@goethe/core/internal/arguments'
+import { discardedLettersMax } from '@goethe/core/internal/basics'
+import { originOf } from '@goethe/core/internal/format'
+import { plural } from '@goethe/core/internal/text'
 import { topicPages } from '../listing/all-topics.js'
 import { cursorPages } from '../listing/cursor-pages.js'
 

@@ -1,6 +1,6 @@
 /** Runs a consumer until its work is done or the signal fires, and then waits for its handlers. */
 import { type ConsumerApi, type Delivery, isGoetheError } from '@goethe/core'
-import { onAbort } from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
 
 /**
  * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if this program is ending, and that kept

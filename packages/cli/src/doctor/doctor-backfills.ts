@@ -4,7 +4,9 @@
  * arrival, and this release counts it from its time.
  */
 import { type EventLogApi, isGoetheError, systemClock } from '@goethe/core'
-import { type Finding, agingTopic, findBackfill, topicPages, warning } from '@goethe/core/internal'
+import { topicPages } from '@goethe/core/internal/expiry'
+import { agingTopic, findBackfill } from '@goethe/core/internal/removal'
+import { type Finding, warning } from '@goethe/core/internal/support'
 
 const namedTopicsMax = 20
 

@@ -1,6 +1,6 @@
 import type { Client, ClusterStatus, ServerStatus } from '@goethe/client'
 import { ArgumentError, isGoetheError } from '@goethe/core'
-import { type Finding, good, warning } from '@goethe/core/internal'
+import { type Finding, good, warning } from '@goethe/core/internal/support'
 import { messageOf } from '../output/failure.js'
 import { escapeControls } from '../output/payload.js'
 

@@ -2,15 +2,8 @@ import { constants } from 'node:fs'
 import { access, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type EventLog, type EventLogApi, isGoetheError } from '@goethe/core'
-import {
-  type Finding,
-  bad,
-  formatCount,
-  formatDuration,
-  formatSize,
-  good,
-  warning,
-} from '@goethe/core/internal'
+import { type Finding, bad, good, warning } from '@goethe/core/internal/support'
+import { formatCount, formatDuration, formatSize } from '@goethe/core/internal/text'
 import { trimFindings } from './doctor-trims.js'
 import { openLog } from '../opening/open-log.js'
 import { Failure, messageOf } from '../output/failure.js'

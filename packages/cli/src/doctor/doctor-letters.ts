@@ -4,13 +4,10 @@
  * source, and that should expire with its original event.
  */
 import { type EventLogApi, type LogEvent, isGoetheError } from '@goethe/core'
-import {
-  type Finding,
-  boundedHoldMs,
-  followsSource,
-  originOf,
-  warning,
-} from '@goethe/core/internal'
+import { boundedHoldMs } from '@goethe/core/internal/basics'
+import { followsSource } from '@goethe/core/internal/consumer'
+import { originOf } from '@goethe/core/internal/format'
+import { type Finding, warning } from '@goethe/core/internal/support'
 import { letterTopics } from '../consume/dead-letters.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 

@@ -1,6 +1,7 @@
 import type { ServerStatus } from '@goethe/client'
 import { isGoetheError, silenceWarnings } from '@goethe/core'
-import { type Finding, bad, formatDuration, good } from '@goethe/core/internal'
+import { type Finding, bad, good } from '@goethe/core/internal/support'
+import { formatDuration } from '@goethe/core/internal/text'
 import { notListed, trimFindings } from './doctor-trims.js'
 import type { PostgresPlace } from '../opening/log-place.js'
 import { databaseState, existingLog, toolOptions } from '../opening/open-postgres.js'

@@ -1,6 +1,7 @@
 /** Names the topics with a retention, because `decide` and `fold` with `match` refuse them, and so may workflows. */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
-import { type Finding, topicPages } from '@goethe/core/internal'
+import { topicPages } from '@goethe/core/internal/expiry'
+import type { Finding } from '@goethe/core/internal/support'
 
 const namedTopicsMax = 20
 

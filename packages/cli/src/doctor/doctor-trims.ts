@@ -4,15 +4,10 @@
  * progress. It also runs the checks of retentions, backfills and dead letters.
  */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
-import {
-  type Finding,
-  checkReadTopics,
-  describeTopics,
-  firstTopic,
-  isJournal,
-  trimmedTopics,
-  warning,
-} from '@goethe/core/internal'
+import { checkReadTopics, describeTopics } from '@goethe/core/internal/arguments'
+import { firstTopic } from '@goethe/core/internal/read'
+import { isJournal, trimmedTopics } from '@goethe/core/internal/removal'
+import { type Finding, warning } from '@goethe/core/internal/support'
 import { shellWord } from '../arguments/command-line.js'
 import { messageOf } from '../output/failure.js'
 import { listHolds } from '../removal/holding-cursors.js'

@@ -1,6 +1,6 @@
 /** Decides from a command's options and the environment which log it works on. The result is the log's place. */
 import { homedir } from 'node:os'
-import { pathOfText } from '@goethe/core/internal'
+import { pathOfText } from '@goethe/core/internal/arguments'
 import { Option } from 'commander'
 import { defaultServer } from './default-server.js'
 import { Failure } from '../output/failure.js'

@@ -1,6 +1,6 @@
 /** The fields of an event as the cells of a table. */
 import type { LogEvent } from '@goethe/core'
-import type { TimeZone } from '@goethe/core/internal'
+import type { TimeZone } from '@goethe/core/internal/arguments'
 import {
   base64Of,
   compactJson,

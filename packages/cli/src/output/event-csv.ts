@@ -1,6 +1,6 @@
 /** Formats events as CSV. */
 import type { LogEvent } from '@goethe/core'
-import type { TimeZone } from '@goethe/core/internal'
+import type { TimeZone } from '@goethe/core/internal/arguments'
 import { stringify } from 'csv-stringify/sync'
 import { cellsOf, defaultFields } from './event-cells.js'
 import { type PayloadForm, escapeControls } from './payload.js'

@@ -1,5 +1,5 @@
 import { LogEvent } from '@goethe/core'
-import { EventAttributes } from '@goethe/core/internal'
+import { EventAttributes } from '@goethe/core/internal/api'
 import { expect, test } from 'vitest'
 import { createColors } from './colors.js'
 import { eventFields, eventLine } from './event-view.js'

@@ -1,5 +1,5 @@
 import type { LogEvent } from '@goethe/core'
-import type { TimeZone } from '@goethe/core/internal'
+import type { TimeZone } from '@goethe/core/internal/arguments'
 import { JsonText } from './json-line.js'
 import type { Colors } from './colors.js'
 import {

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatSize } from '@goethe/core/internal'
+import { formatCount, formatDuration, formatSize } from '@goethe/core/internal/text'
 import { SingleBar } from 'cli-progress'
 import type { Output } from './output.js'
 

@@ -1,11 +1,7 @@
 import type { Retention } from '@goethe/core'
-import {
-  durationInWords,
-  formatCount,
-  formatSize,
-  isLetterTopic,
-  withoutMark,
-} from '@goethe/core/internal'
+import { isLetterTopic } from '@goethe/core/internal/arguments'
+import { withoutMark } from '@goethe/core/internal/consumer'
+import { durationInWords, formatCount, formatSize } from '@goethe/core/internal/text'
 
 /** Describes what a topic keeps, as the end of a sentence. Pass the `topic` if the retention comes from its description. */
 export function retentionText(stored: Retention | null, topic = ''): string {

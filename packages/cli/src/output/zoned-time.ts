@@ -1,4 +1,4 @@
-import type { TimeZone } from '@goethe/core/internal'
+import type { TimeZone } from '@goethe/core/internal/arguments'
 
 /** Formats a date in ISO 8601 as the clocks of a zone show it, with its offset. The default is UTC. */
 export function formatZonedTime(date: Date, zone: TimeZone | undefined): string {

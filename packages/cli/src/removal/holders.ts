@@ -1,5 +1,6 @@
 import type { EventLogApi } from '@goethe/core'
-import { describeTopics, managerOf } from '@goethe/core/internal'
+import { describeTopics } from '@goethe/core/internal/arguments'
+import { managerOf } from '@goethe/core/internal/cursor'
 import { shellWord } from '../arguments/command-line.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 import { escapeControls } from '../output/payload.js'

@@ -1,6 +1,6 @@
 /** Finds the cursors with a hold that read a topic. */
 import type { CursorDescription, EventLogApi } from '@goethe/core'
-import { selects, topicsOfCursor } from '@goethe/core/internal'
+import { selects, topicsOfCursor } from '@goethe/core/internal/arguments'
 import { cursorPages } from '../listing/cursor-pages.js'
 
 /** For so few topics, the list of all cursors may cost more than a list for each. */

@@ -1,5 +1,5 @@
 /** Creates the flags of `goethe serve` from the settings of the server, so that none is missing. */
-import { textOfDuration, textOfSize } from '@goethe/core/internal'
+import { textOfDuration, textOfSize } from '@goethe/core/internal/text'
 import type { Setting } from '@goethe/server'
 import { type Command, Option } from 'commander'
 

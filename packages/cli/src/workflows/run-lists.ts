@@ -1,6 +1,6 @@
 /** What `goethe workflows` does with many runs. */
 import { ArgumentError } from '@goethe/core'
-import { plural } from '@goethe/core/internal'
+import { plural } from '@goethe/core/internal/text'
 import type { RunStateName, RunStatus, WorkflowRuns } from '@goethe/workflows'
 import { confirm } from '../removal/confirm.js'
 import { type LogCommandOptions, isJson } from '../opening/log-command.js'

@@ -1,5 +1,5 @@
 /** The runs of workflows, as text for people. */
-import { formatDuration, readableJson } from '@goethe/core/internal'
+import { formatDuration, readableJson } from '@goethe/core/internal/text'
 import type {
   RunCounts,
   RunStateName,

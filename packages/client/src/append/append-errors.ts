@@ -4,7 +4,7 @@
  * the server recognizes a repeated one.
  */
 import { GoetheError, type GoetheErrorCode } from '@goethe/core'
-import { isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
 import type { StreamedAppend } from '@goethe/protocol'
 import type { NumberedAppend } from './producer-pool.js'
 

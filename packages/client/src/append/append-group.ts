@@ -4,12 +4,8 @@
  * an append to one topic.
  */
 import { GoetheError } from '@goethe/core'
-import {
-  AppendReceipt,
-  type EventAttributes,
-  type ScheduleChanges,
-  bytesOfChanges,
-} from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import { AppendReceipt, type ScheduleChanges, bytesOfChanges } from '@goethe/core/internal/append'
 import type { SentAppend, StreamedAppend, StreamedReceipt } from '@goethe/protocol'
 import { asThrown } from '../connection/failures.js'
 

@@ -7,7 +7,7 @@
  * server recognizes it. A lane has as many producers as groups in flight. With a single producer, one refused group
  * would make the server refuse all later ones.
  */
-import type { ScheduleChanges } from '@goethe/core/internal'
+import type { ScheduleChanges } from '@goethe/core/internal/append'
 import { type StreamedAppend, hasOwnFields } from '@goethe/protocol'
 import {
   type CallerCount,

@@ -1,5 +1,5 @@
 /** What both clients must know of an append before they batch, order or repeat it. */
-import type { AppendPart } from '@goethe/core/internal'
+import type { AppendPart } from '@goethe/core/internal/append'
 
 type Named = Pick<AppendPart, 'producer' | 'idempotency' | 'keys'>
 

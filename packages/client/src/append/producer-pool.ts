@@ -3,7 +3,8 @@
  * the server recognizes a repeated one. Each append in flight has its own producer, so that a refused append does not
  * make the server refuse the later ones.
  */
-import { type AppendPart, producerResultsMax } from '@goethe/core/internal'
+import type { AppendPart } from '@goethe/core/internal/append'
+import { producerResultsMax } from '@goethe/core/internal/basics'
 import type { GroupOutcome } from './append-group.js'
 import { isRepeatable } from './append-traits.js'
 

@@ -1,6 +1,6 @@
 /** Addresses of servers, as users write them: `goethe://host:port`. */
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 
 export interface Address {
   host: string

@@ -1,5 +1,5 @@
 import type { GoetheError } from '@goethe/core'
-import { backoffMs as boundedBackoffMs } from '@goethe/core/internal'
+import { backoffMs as boundedBackoffMs } from '@goethe/core/internal/support'
 
 /** The delay before the next retry, if the server has not named one. */
 export function backoffMs(failures: number, random: () => number): number {

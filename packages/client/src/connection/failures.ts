@@ -1,5 +1,5 @@
 /** Interprets failed grpc-js calls. */
-import { isBytes, isError } from '@goethe/core/internal'
+import { isBytes, isError } from '@goethe/core/internal/support'
 import { status as grpcStatus, type ServiceError } from '@grpc/grpc-js'
 import { GoetheError } from '@goethe/core'
 import { decodeError, detailsTrailer, unknownToServer } from '@goethe/protocol'

@@ -2,7 +2,8 @@
  * The HTTP/2 of Node.js keeps the `setImmediate` that `node:timers` has when it loads, and sends nothing if that is
  * a fake one. So this module notes the timers at the import, before a test turns fake ones on, and loads HTTP/2 with those.
  */
-import { nextTurn, warn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
+import { warn } from '@goethe/core/internal/warnings'
 
 const timers = process.getBuiltinModule('node:timers')
 const timersAtImport = currentTimers()

@@ -1,6 +1,6 @@
 /** Waits with a limit: a deadline, an AbortSignal, or the end of the client. */
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/internal'
+import { abortedError } from '@goethe/core/internal/basics'
 import type { CallContext } from './call-context.js'
 import { closedError } from './failures.js'
 

@@ -5,7 +5,7 @@
  * `level/consumer/handover/handover.ts` describes a whole failover.
  */
 import type { Clock, ConsumerOptions, Delivery } from '@goethe/core'
-import { limitKeyOf, orderKeysOf } from '@goethe/core/internal'
+import { limitKeyOf, orderKeysOf } from '@goethe/core/internal/consumer'
 
 /** A restarted server waits ten seconds for a worker, so it hears of a busy one in time. */
 const tellMs = 3000

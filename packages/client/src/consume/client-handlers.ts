@@ -1,4 +1,4 @@
-import { RunningHandlers } from '@goethe/core/internal'
+import { RunningHandlers } from '@goethe/core/internal/consumer'
 
 const handlersByClient = new WeakMap<object, RunningHandlers>()
 

@@ -1,5 +1,5 @@
 import type { GoetheError } from '@goethe/core'
-import { NumberMap } from '@goethe/core/internal'
+import { NumberMap } from '@goethe/core/internal/consumer'
 import type { ConsumeCommand } from '@goethe/protocol'
 import { Fifo } from '../append/fifo.js'
 import type { RemoteDelivery } from './remote-delivery.js'

@@ -1,5 +1,5 @@
 import type { ConsumerOptions, Delivery } from '@goethe/core'
-import type { SettlingAction } from '@goethe/core/internal'
+import type { SettlingAction } from '@goethe/core/internal/consumer'
 
 /** Leaves out the stack of a nack that makes no dead letter, because the log would drop it. */
 export function sentAction(

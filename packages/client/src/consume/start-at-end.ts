@@ -1,6 +1,6 @@
 /** A program that starts a consumer from 'end' or from a time, and then appends, must get its own event. */
 import type { Clock, Position } from '@goethe/core'
-import { isDate } from '@goethe/core/internal'
+import { isDate } from '@goethe/core/internal/support'
 import type { AppendGate } from '../connection/append-gate.js'
 
 /** A consumer that has a position already may be neither idle nor get an event, for example during a pause. */

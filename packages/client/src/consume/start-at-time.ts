@@ -1,6 +1,8 @@
 /** Finds what a consumer whose `from` is a time sends as its start, before its first request. */
 import { type AbortSignalLike, GoetheError, type Position } from '@goethe/core'
-import { type CheckedTopics, isDate, unlessAborted } from '@goethe/core/internal'
+import { unlessAborted } from '@goethe/core/internal/api'
+import type { CheckedTopics } from '@goethe/core/internal/arguments'
+import { isDate } from '@goethe/core/internal/support'
 import { isPassing } from '../connection/error-kinds.js'
 import type { TimeStarts } from '../time-starts.js'
 

@@ -1,6 +1,6 @@
 /** Turns the error responses of a server, and the lack of a response, into the errors of the web client. */
 import { GoetheError, type GoetheErrorCode, type GoetheErrorDetails } from '@goethe/core'
-import { isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
 
 /** An error as the server describes it; ids are text. */
 export interface Problem {

@@ -8,14 +8,12 @@ import {
   type RunOutcome,
   type TrimOptions,
 } from '@goethe/core'
+import { withJson } from '@goethe/core/internal/api'
 import {
   checkConsistencyOptions,
   checkCursors,
-  checkDeleteOptions,
-  checkDescribeConsumer,
   checkDiscard,
   checkHistory,
-  checkPauseConsumer,
   checkQuery,
   checkReadTopics,
   checkRedact,
@@ -23,26 +21,27 @@ import {
   checkReplay,
   checkReport,
   checkRetention,
-  checkRetryNow,
-  checkScheduled,
-  checkSeek,
   checkSelector,
-  checkSetHold,
   checkSettle,
   checkTopics,
   checkTrim,
   exactHistogram,
-  hasConditions,
   isTimePosition,
   itemsOf,
   nameBytes,
-  plainTopicOf,
   textOfTime,
   timeOfTrim,
   topicsArgument,
-  warnOfRedaction,
-  withJson,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import {
+  checkDescribeConsumer,
+  checkPauseConsumer,
+  checkRetryNow,
+} from '@goethe/core/internal/consumer'
+import { checkSetHold } from '@goethe/core/internal/cursor'
+import { checkSeek, plainTopicOf } from '@goethe/core/internal/read'
+import { checkDeleteOptions, hasConditions, warnOfRedaction } from '@goethe/core/internal/removal'
+import { checkScheduled } from '@goethe/core/internal/schedule'
 import type { CallsInFlight } from '../calls-in-flight.js'
 import type { Operations } from '../transport.js'
 import { idText, matchText, positionText, topicsQuery } from './query.js'

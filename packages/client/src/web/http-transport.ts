@@ -10,14 +10,9 @@ import type {
   ReadTopics,
   Receipt,
 } from '@goethe/core'
-import {
-  type AppendPart,
-  type CheckedCursor,
-  type CursorTransport,
-  checkRead,
-  exactPeriod,
-  lostTopic,
-} from '@goethe/core/internal'
+import type { AppendPart } from '@goethe/core/internal/append'
+import type { CheckedCursor, CursorTransport } from '@goethe/core/internal/cursor'
+import { checkRead, exactPeriod, lostTopic } from '@goethe/core/internal/read'
 import { CallsInFlight } from '../calls-in-flight.js'
 import type { AppendGate } from '../connection/append-gate.js'
 import { ReleaseCheck } from '../release-check.js'

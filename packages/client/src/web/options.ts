@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal'
+import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal/arguments'
 import { type WatchedFetch, watchedFetch } from '@goethe/protocol/fetch'
 import { type CommonOptions, type ConnectOptions, checkCommonOptions } from '../options.js'
 

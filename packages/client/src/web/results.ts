@@ -13,7 +13,9 @@ import type {
   TopicDescription,
   TrimResult,
 } from '@goethe/core'
-import { type SentTrimResult, dateOf, withJson } from '@goethe/core/internal'
+import { withJson } from '@goethe/core/internal/api'
+import { dateOf } from '@goethe/core/internal/basics'
+import type { SentTrimResult } from '@goethe/core/internal/removal'
 
 /** JSON has no bigint and no Date. */
 type InJson<Value> = Value extends bigint | Date

@@ -1,6 +1,6 @@
 /** Where the HTTP API of servers is, as users write it: `http://host:port`. */
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 
 /**
  * Parses one URL, several separated by commas, or a list. Returns them without a slash at the end.

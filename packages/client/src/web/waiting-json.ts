@@ -1,6 +1,6 @@
 /** Scheduled events as the HTTP API sends them. */
 import type { ConflictingEvents, Recurrence } from '@goethe/core'
-import { WaitingEvent } from '@goethe/core/internal'
+import { WaitingEvent } from '@goethe/core/internal/api'
 import { type EventJson, eventOfJson } from './read/event-json.js'
 
 export interface WaitingJson extends Omit<EventJson, 'id' | 'sequence'> {

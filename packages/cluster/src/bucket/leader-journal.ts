@@ -1,5 +1,5 @@
 /** Offers a leader's committed entries and its store to the code that copies them to a bucket. */
-import type { LeaderJournal } from '@goethe/core/internal'
+import type { LeaderJournal } from '@goethe/core/internal/level'
 import type { AbstractSnapshot } from 'abstract-level'
 import type { AppliedStore } from '../applied-store.js'
 import type { Journal } from '../journal/journal.js'

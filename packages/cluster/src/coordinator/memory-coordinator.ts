@@ -3,7 +3,7 @@
  * own coordinator on it. Tests choose the faults of the network between them.
  */
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/internal'
+import { abortedError } from '@goethe/core/internal/basics'
 import type { ClusterRecord } from '../record.js'
 import type { ChangeOutcome, Coordinator, VersionedRecord } from './coordinator.js'
 import { checkRecord } from './record-bounds.js'

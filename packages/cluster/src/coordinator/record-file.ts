@@ -6,7 +6,7 @@
  * Only one process may use the file. Within the process, calls run one after the other.
  */
 import { GoetheError, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import type { Disk } from '../disk/disk.js'
 import { decodeChecked, encodeChecked, prepareWhole, readWhole } from '../disk/whole-file.js'
 import type { ClusterRecord } from '../record.js'

@@ -9,7 +9,8 @@ import {
   GoetheError,
   systemClock,
 } from '@goethe/core'
-import { backoffMs, checkNumber } from '@goethe/core/internal'
+import { checkNumber } from '@goethe/core/internal/arguments'
+import { backoffMs } from '@goethe/core/internal/support'
 import { CallLimits } from '../call-limits.js'
 import type { Discovery, Peer } from './discovery.js'
 import { type DnsResolver, systemResolver } from './dns-resolver.js'

@@ -1,6 +1,7 @@
 /** Peers from the configuration. Members that were added later may be missing. */
 import { type AbortSignalLike, ArgumentError, GoetheError } from '@goethe/core'
-import { abortedError, describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
+import { abortedError } from '@goethe/core/internal/basics'
 import type { Discovery, Peer } from './discovery.js'
 import { peerList } from './peer-list.js'
 

@@ -11,7 +11,7 @@ import {
 } from '@bufbuild/protobuf'
 import { Metadata, type ServiceError, status as grpcStatus } from '@grpc/grpc-js'
 import { type AbortSignalLike, ArgumentError, type Clock, systemClock } from '@goethe/core'
-import { checkNumber } from '@goethe/core/internal'
+import { checkNumber } from '@goethe/core/internal/arguments'
 import { CallLimits } from '../call-limits.js'
 import {
   AuthenticateRequestSchema,

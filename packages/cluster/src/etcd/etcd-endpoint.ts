@@ -8,7 +8,7 @@ import {
   credentials,
 } from '@grpc/grpc-js'
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 
 /** The certificates and the key for TLS, in PEM. */
 export interface EtcdTls {

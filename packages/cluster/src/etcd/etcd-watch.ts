@@ -6,7 +6,7 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import type { ClientDuplexStream, ServiceError } from '@grpc/grpc-js'
 import { GoetheError } from '@goethe/core'
-import { backoffMs } from '@goethe/core/internal'
+import { backoffMs } from '@goethe/core/internal/support'
 import {
   type WatchRequest,
   WatchRequestSchema,

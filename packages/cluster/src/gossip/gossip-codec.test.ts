@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { isGoetheError } from '@goethe/core'
-import { logFormatMax } from '@goethe/core/internal'
+import { logFormatMax } from '@goethe/core/internal/format'
 import { describe, expect, it } from 'vitest'
 import { calm } from '../../tests-support/gossip-world.js'
 import { decodeGossip, encodeGossip } from './gossip-codec.js'

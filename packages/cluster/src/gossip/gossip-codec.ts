@@ -1,6 +1,6 @@
 /** Encodes gossip as JSON, because there is little of it and people may want to read it. */
 import { GoetheError } from '@goethe/core'
-import { featuresOf, hasFeature } from '@goethe/core/internal'
+import { featuresOf, hasFeature } from '@goethe/core/internal/format'
 import type { DigestEntry, GossipBody, GossipMessage } from './gossip-message.js'
 import type { MemberReport, MemberState } from './member-state.js'
 import { oldestFormat } from './oldest-format.js'

@@ -8,7 +8,7 @@
  * A restarted member has a higher generation. If its clock went back, other members send it its old
  * state, and it raises its generation above that.
  */
-import { unreachable } from '@goethe/core/internal'
+import { unreachable } from '@goethe/core/internal/basics'
 import type { DigestEntry, GossipBody, GossipMessage } from './gossip-message.js'
 import { KnownMembers } from './known-members.js'
 import {

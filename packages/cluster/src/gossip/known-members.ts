@@ -1,4 +1,4 @@
-import { BoundedMap } from '@goethe/core/internal'
+import { BoundedMap } from '@goethe/core/internal/support'
 import { type MemberState, type StateVersion, isNewer } from './member-state.js'
 import type { MemberView } from './membership-view.js'
 import { PhiAccrual } from './phi-accrual.js'

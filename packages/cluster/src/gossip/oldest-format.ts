@@ -1,4 +1,4 @@
-import { formatOf } from '@goethe/core/internal'
+import { formatOf } from '@goethe/core/internal/format'
 
 /**
  * The replicated features of the previous release, 0.14. Members refuse a peer that lacks one of them, so the log

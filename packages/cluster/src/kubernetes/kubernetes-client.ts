@@ -1,6 +1,6 @@
 /** A small client of the Kubernetes API, with only the calls that a Goethe cluster needs. */
 import { type AbortSignalLike, type Clock, type GoetheError, systemClock } from '@goethe/core'
-import { checkNumber } from '@goethe/core/internal'
+import { checkNumber } from '@goethe/core/internal/arguments'
 import { CallLimits } from '../call-limits.js'
 import { ApiConnection, type ApiResult } from './api-connection.js'
 import { type Asked, errorOfRefusal, isAbsence, refusalOf } from './api-error.js'

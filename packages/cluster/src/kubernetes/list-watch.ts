@@ -5,7 +5,8 @@
  * bookmarks is aborted, because the server may be gone or may have lost data.
  */
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { backoffMs, startWait } from '@goethe/core/internal'
+import { startWait } from '@goethe/core/internal/api'
+import { backoffMs } from '@goethe/core/internal/support'
 import { errorOfRefusal, refusalOf } from './api-error.js'
 import { JsonLines } from './json-lines.js'
 import type { KubernetesClient } from './kubernetes-client.js'

@@ -1,4 +1,4 @@
-import { formatOf } from '@goethe/core/internal'
+import { formatOf } from '@goethe/core/internal/format'
 import { afterAll, expect, test, vi } from 'vitest'
 
 // In these tests, the previous release knows only `attributes`.

@@ -1,5 +1,5 @@
 import { GoetheError, type LogFeature } from '@goethe/core'
-import { featureFacts, hasFeature } from '@goethe/core/internal'
+import { featureFacts, hasFeature } from '@goethe/core/internal/format'
 import { unknownFeatures } from '../member/member-format.js'
 import type { MemberView } from '../gossip/membership-view.js'
 import { oldestFormat } from '../gossip/oldest-format.js'

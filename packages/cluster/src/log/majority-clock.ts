@@ -3,7 +3,7 @@
  * whose clock is ahead would remove events that are seconds old, on all members.
  */
 import type { Clock } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/internal'
+import { elapsedMsOf } from '@goethe/core/internal/basics'
 import { majorityClockMs } from '../gossip/member-clocks.js'
 import type { MemberView } from '../gossip/membership-view.js'
 

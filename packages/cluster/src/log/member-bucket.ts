@@ -3,7 +3,8 @@
  * leadership) is a *turn*. Other members only watch for a leader without a bucket, and for the loss of all disks.
  */
 import type { Clock, GoetheError, LogBucket } from '@goethe/core'
-import { type BucketTurn, type ClusterBucket, inTime } from '@goethe/core/internal'
+import { inTime } from '@goethe/core/internal/api'
+import type { BucketTurn, ClusterBucket } from '@goethe/core/internal/level'
 import type { ClusterMember } from '../cluster-member.js'
 import type { MemberLogger } from './member-logger.js'
 

@@ -1,4 +1,4 @@
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import type { AppliedStore } from '../applied-store.js'
 import type { StoredEntry } from '../journal/stored-entry.js'
 import type { JournalPosition } from '../replica/position.js'

@@ -1,6 +1,6 @@
 /** Looks after a running member: makes room on its disk, heals it, and reports what is wrong with it. */
 import type { Clock } from '@goethe/core'
-import { pause } from '@goethe/core/internal'
+import { pause } from '@goethe/core/internal/api'
 import type { AppliedStore } from '../applied-store.js'
 import type { MemberView } from '../gossip/membership-view.js'
 import type { ReplicaStatus } from '../replica/status.js'

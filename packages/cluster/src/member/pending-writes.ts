@@ -1,5 +1,5 @@
 import { GoetheError } from '@goethe/core'
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import type { Refusal } from '../replica/effect.js'
 
 /** A write, and the callbacks for its outcome. */

@@ -6,7 +6,8 @@
  * once. Work that takes time ends in another input.
  */
 import { GoetheError } from '@goethe/core'
-import { startWait, unreachable } from '@goethe/core/internal'
+import { startWait } from '@goethe/core/internal/api'
+import { unreachable } from '@goethe/core/internal/basics'
 import type { StoredEntry } from '../journal/stored-entry.js'
 import type { MemberStore } from '../record.js'
 import type { Effect, Refusal } from '../replica/effect.js'

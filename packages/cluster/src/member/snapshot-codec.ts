@@ -10,7 +10,7 @@
  */
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
-import { putNumber, takeNumber, viewOf } from '@goethe/core/internal'
+import { putNumber, takeNumber, viewOf } from '@goethe/core/internal/format'
 import type { JournalPosition } from '../replica/position.js'
 import type { SnapshotEntry } from '../snapshot-source.js'
 

@@ -1,5 +1,6 @@
 import type { Clock } from '@goethe/core'
-import { doubledMs, pause } from '@goethe/core/internal'
+import { pause } from '@goethe/core/internal/api'
+import { doubledMs } from '@goethe/core/internal/support'
 import type { AppliedStore } from '../applied-store.js'
 import type { Journal } from '../journal/journal.js'
 import type { Input } from '../replica/input.js'

@@ -5,7 +5,7 @@
  * the end of the shorter one. This is enough to find where a follower's journal diverged from the
  * leader's.
  */
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import type { JournalPosition } from './position.js'
 
 export class EpochHistory {

@@ -6,7 +6,7 @@
  * have every committed entry. It maintains that set in the *record*, which a coordinator such as etcd keeps (rules 5
  * and 6). An `lsn` is the number of an entry. The rules are in docs/internals/replication.md.
  */
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import type { VersionedRecord } from '../coordinator/coordinator.js'
 import type { ClusterRecord } from '../record.js'
 import { type Context, envelope } from './context.js'

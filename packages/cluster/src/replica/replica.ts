@@ -8,7 +8,7 @@
  * leader. A coordinator such as etcd keeps the *record*, which names the leader and the in-sync members. The *facts*
  * are what a member stores about epochs. Their `fence` is the lowest epoch whose messages it accepts.
  */
-import { unreachable } from '@goethe/core/internal'
+import { unreachable } from '@goethe/core/internal/basics'
 import { CaughtUp } from './caught-up.js'
 import { type Context, contextOf } from './context.js'
 import type { Effect } from './effect.js'

@@ -1,6 +1,6 @@
 /** Executes operators' commands to a cluster through one of its members. */
 import { type Clock, GoetheError } from '@goethe/core'
-import { pause } from '@goethe/core/internal'
+import { pause } from '@goethe/core/internal/api'
 import type { ClusterMember as Member } from '../cluster-member.js'
 import { MajorityClock } from '../log/majority-clock.js'
 import { type ClusterStatus, clusterStatus } from './cluster-report.js'

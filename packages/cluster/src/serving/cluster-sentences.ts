@@ -6,7 +6,7 @@
  * it has been silent for too long. The coordinator is the external service, such as etcd, that a member needs to become
  * the leader.
  */
-import { formatCount } from '@goethe/core/internal'
+import { formatCount } from '@goethe/core/internal/text'
 import type { ClusterMember, ClusterStatus } from '@goethe/protocol'
 import type { ClusterMemberStatus } from '../cluster-member.js'
 import { clockRemarks } from './clock-remarks.js'

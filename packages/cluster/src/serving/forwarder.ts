@@ -9,7 +9,7 @@ import {
   type GoetheErrorCode,
   isGoetheError,
 } from '@goethe/core'
-import { startWait } from '@goethe/core/internal'
+import { startWait } from '@goethe/core/internal/api'
 import type { Method, Send } from '@goethe/protocol'
 import type { ClusterMember } from '../cluster-member.js'
 import { AppendOrder, type AppendTurn } from './append-order.js'

@@ -1,4 +1,4 @@
-import { formatCount } from '@goethe/core/internal'
+import { formatCount } from '@goethe/core/internal/text'
 import type { ClusterMemberStatus } from '../cluster-member.js'
 
 type Replica = ClusterMemberStatus['replica']

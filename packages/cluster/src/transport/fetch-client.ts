@@ -1,6 +1,6 @@
 /** Fetches bulk data from a peer, as fast as the caller reads it. */
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/internal'
+import { abortedError } from '@goethe/core/internal/basics'
 import { DialedConnection, unavailable } from './dialed-connection.js'
 import { FrameError, type FrameKind } from './frame.js'
 import { decodeFetchError, fetchAheadBytes } from './fetch-frames.js'

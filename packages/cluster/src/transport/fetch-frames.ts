@@ -1,6 +1,6 @@
 /** The frame that ends failed bulk data: the code of an error, and its message. */
 import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
-import { errorCodes } from '@goethe/core/internal'
+import { errorCodes } from '@goethe/core/internal/basics'
 import { ByteWriter } from '../byte-writer.js'
 import { readFrame } from './hello.js'
 

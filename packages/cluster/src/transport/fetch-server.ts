@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { GoetheError } from '@goethe/core'
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import type { AcceptedConnection } from './accepted-connection.js'
 import { type FrameKind, FrameError } from './frame.js'
 import { encodeFetchError, fetchAheadBytes } from './fetch-frames.js'

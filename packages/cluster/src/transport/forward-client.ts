@@ -3,7 +3,7 @@
  * needed.
  */
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/internal'
+import { abortedError } from '@goethe/core/internal/basics'
 import { DialedConnection, unavailable } from './dialed-connection.js'
 import { decodeFetchError } from './fetch-frames.js'
 import { decodeNumbered, encodeNumber } from './forward-frames.js'

@@ -1,5 +1,5 @@
 /** Keeps a connection to a peer for one channel, and reconnects until it is stopped. */
-import { backoffMs } from '@goethe/core/internal'
+import { backoffMs } from '@goethe/core/internal/support'
 import { DialedConnection } from './dialed-connection.js'
 import { FrameError } from './frame.js'
 import type { PeerSettings } from './peer-settings.js'

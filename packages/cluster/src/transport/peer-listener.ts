@@ -10,7 +10,7 @@ import {
 } from 'node:net'
 import { type TLSSocket, Server as TlsServer, createServer as createTlsServer } from 'node:tls'
 import { GoetheError } from '@goethe/core'
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import { AcceptedConnection, type AcceptedHandler } from './accepted-connection.js'
 import { PeerRefusal, problemKindOf } from './peer-refusal.js'
 import type { PeerSettings } from './peer-settings.js'

@@ -19,7 +19,8 @@
  * are views of the message.
  */
 import { GoetheError } from '@goethe/core'
-import { assert, isBytes, unreachable } from '@goethe/core/internal'
+import { assert, unreachable } from '@goethe/core/internal/basics'
+import { isBytes } from '@goethe/core/internal/support'
 import { ByteReader } from '../byte-reader.js'
 import { ByteWriter } from '../byte-writer.js'
 import type { StoredEntry } from '../journal/stored-entry.js'

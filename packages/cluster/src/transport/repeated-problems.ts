@@ -1,6 +1,6 @@
 /** Limits how often a repeated problem is reported, because a refused peer retries every second. */
 import type { Clock } from '@goethe/core'
-import { BoundedMap } from '@goethe/core/internal'
+import { BoundedMap } from '@goethe/core/internal/support'
 import type { PeerProblem } from './peer-transport.js'
 
 /** Time before the same problem is reported again, in nanoseconds like the clock. */

@@ -13,7 +13,7 @@
  * when a connection counts as lost. TLS makes the round trip of a small message about 40 % longer.
  */
 import { type AbortSignalLike, ArgumentError, GoetheError } from '@goethe/core'
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import { FetchClient, fetchClosedError } from './fetch-client.js'
 import { FetchServer } from './fetch-server.js'
 import { ForwardClient, forwardClosedError } from './forward-client.js'

@@ -1,5 +1,5 @@
 /** What each cursor has, with or without workers. */
-import { shownLag } from '@goethe/core/internal'
+import { shownLag } from '@goethe/core/internal/cursor'
 import type { JSX } from 'preact'
 import { plural } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'

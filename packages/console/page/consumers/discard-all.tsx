@@ -1,4 +1,4 @@
-import { discardedLettersMax } from '@goethe/core/internal'
+import { discardedLettersMax } from '@goethe/core/internal/basics'
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Dialog, openDialog } from '../parts/dialog.js'

@@ -1,4 +1,5 @@
-import { type ParsedText, positionOfText } from '@goethe/core/internal'
+import { positionOfText } from '@goethe/core/internal/arguments'
+import type { ParsedText } from '@goethe/core/internal/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'

@@ -2,7 +2,8 @@
  * Finds which events a consumer would skip or get again after a move. It compares the target with the consumer's
  * unfinished jobs. The server may cut their list off after the id `cutAfter`, and a count is then only a bound.
  */
-import { dateOf, isTimePosition, positionOfText } from '@goethe/core/internal'
+import { isTimePosition, positionOfText } from '@goethe/core/internal/arguments'
+import { dateOf } from '@goethe/core/internal/basics'
 import type { Cursor, EventReference, StoredEvent } from '../server/answers.js'
 import { type CursorName, isOverSeveral, loadCursor, mayInAll, readOf } from '../server/cursors.js'
 import { firstEvent } from '../server/first-event.js'

@@ -1,4 +1,4 @@
-import { shownLag } from '@goethe/core/internal'
+import { shownLag } from '@goethe/core/internal/cursor'
 import type { JSX } from 'preact'
 import { Fact } from '../parts/fact.js'
 import { Empty, Problem } from '../parts/notice.js'

@@ -1,4 +1,4 @@
-import type { ParsedText } from '@goethe/core/internal'
+import type { ParsedText } from '@goethe/core/internal/text'
 import type { JSX } from 'preact'
 import { mistakeText } from './typed-values.js'
 

@@ -1,4 +1,4 @@
-import { readableJson } from '@goethe/core/internal'
+import { readableJson } from '@goethe/core/internal/text'
 
 /** Deeper levels stay on one line. The indentation of all levels would grow with the square of the depth. */
 const depthMax = 32

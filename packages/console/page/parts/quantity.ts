@@ -1,4 +1,4 @@
-import { textOfSize } from '@goethe/core/internal'
+import { textOfSize } from '@goethe/core/internal/text'
 
 export {
   durationInWords,
@@ -6,7 +6,7 @@ export {
   formatSize as sizeText,
   plural,
   textOfDuration as durationText,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/text'
 
 /** A size without rounding, such as '64 MiB' or '1500 B'. */
 export function exactSizeText(bytes: number): string {

@@ -2,14 +2,8 @@
  * Reads what users type into fields. It takes the forms of the command line, and all that the console prints, such as
  * `1,000`, `#42`, `5 minutes ago`, and a time in the chosen zone.
  */
-import {
-  type ParsedText,
-  TimeZone,
-  ageOfText,
-  positionInUtc,
-  sizeOfText,
-  timeOfText,
-} from '@goethe/core/internal'
+import { TimeZone, positionInUtc } from '@goethe/core/internal/arguments'
+import { type ParsedText, ageOfText, sizeOfText, timeOfText } from '@goethe/core/internal/text'
 
 /** A whole number, with or without commas between its thousands. */
 const digits = String.raw`\d+|\d{1,3}(?:,\d{3})+`

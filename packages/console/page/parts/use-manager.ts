@@ -3,7 +3,7 @@ import {
   type CursorManager,
   managerOf,
   mayBeManaged,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/cursor'
 import { useAnswer } from './use-answer.js'
 import type { EventPage } from '../server/answers.js'
 import { type CursorName, cursorsPathOf, keyOf, loadCursors, maySee } from '../server/cursors.js'

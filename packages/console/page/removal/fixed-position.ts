@@ -1,4 +1,4 @@
-import { isTimePosition, textOfTime, trimPositionOfText } from '@goethe/core/internal'
+import { isTimePosition, textOfTime, trimPositionOfText } from '@goethe/core/internal/arguments'
 import { idText } from '../server/ids.js'
 import { loadLastId } from '../server/last-id.js'
 import { logNow } from '../server/log-time.js'

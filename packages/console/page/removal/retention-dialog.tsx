@@ -1,4 +1,6 @@
-import { isLetterTopic, retentionNotice, withoutMark } from '@goethe/core/internal'
+import { isLetterTopic } from '@goethe/core/internal/arguments'
+import { withoutMark } from '@goethe/core/internal/consumer'
+import { retentionNotice } from '@goethe/core/internal/removal'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ActionPreview, usePreview } from '../parts/action-preview.js'

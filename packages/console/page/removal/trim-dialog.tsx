@@ -1,13 +1,7 @@
-import {
-  type CursorManager,
-  type ParsedText,
-  dateOf,
-  hiddenHolder,
-  isFutureTrim,
-  isTimePosition,
-  nanoseconds,
-  trimPositionOfText,
-} from '@goethe/core/internal'
+import { isFutureTrim, isTimePosition, trimPositionOfText } from '@goethe/core/internal/arguments'
+import { dateOf, nanoseconds } from '@goethe/core/internal/basics'
+import { type CursorManager, hiddenHolder } from '@goethe/core/internal/cursor'
+import type { ParsedText } from '@goethe/core/internal/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { useManager } from '../parts/use-manager.js'

@@ -1,4 +1,4 @@
-import { dateOf } from '@goethe/core/internal'
+import { dateOf } from '@goethe/core/internal/basics'
 
 /** An id or a time as a position. With fewer digits, the server would read it as a sequence. */
 export function idText(id: bigint | string): string {

@@ -1,5 +1,6 @@
 /** Finds the topics in which a consumer may have dead letters. */
-import { letterTopicOf, lettersEnd } from '@goethe/core/internal'
+import { lettersEnd } from '@goethe/core/internal/arguments'
+import { letterTopicOf } from '@goethe/core/internal/consumer'
 import type { Cursor } from './answers.js'
 import { isOverSeveral, prefixOf, topicsOf } from './cursors.js'
 import { pathOf } from './path.js'

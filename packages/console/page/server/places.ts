@@ -1,5 +1,5 @@
 /** The console sorts events by their time, and then by their id. A place is such a pair of a time and an id. */
-import { textOfPeriodEvent } from '@goethe/core/internal'
+import { textOfPeriodEvent } from '@goethe/core/internal/arguments'
 import { timeOfId } from './ids.js'
 
 /** A position in that order, such as that of an event. */

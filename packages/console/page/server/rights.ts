@@ -1,5 +1,6 @@
 /** What the user may do. The page shows only that, and the server checks it again. */
-import { letterTopicOf, prefixCovers } from '@goethe/core/internal'
+import { prefixCovers } from '@goethe/core/internal/arguments'
+import { letterTopicOf } from '@goethe/core/internal/consumer'
 import { Store } from '../store.js'
 
 export type Right = 'read' | 'append' | 'consume' | 'admin'

@@ -3,7 +3,8 @@
  * place is a time and an id, the two keys by which the console sorts events. A late event is one whose own time differs
  * from its arrival, so that its id does not tell its time.
  */
-import { futureTimeMsMax, isTimePosition, positionOfText, timeMin } from '@goethe/core/internal'
+import { isTimePosition, positionOfText, timeMin } from '@goethe/core/internal/arguments'
+import { futureTimeMsMax } from '@goethe/core/internal/basics'
 import type { Selector } from '../parts/selector.js'
 import { mistakeText } from '../parts/typed-values.js'
 import type { EventPlace, LogStatus } from '../server/answers.js'

@@ -2,7 +2,7 @@
  * Reads pages of events by time, in both directions. Events sort by their time and then their id, and such a pair is a
  * place. Two pages meet at a boundary: the events at or after that place belong to the later page.
  */
-import { idOrTimeOfText } from '@goethe/core/internal'
+import { idOrTimeOfText } from '@goethe/core/internal/arguments'
 import type { StoredEvent } from '../server/answers.js'
 import { type Place, comparePlaces, placeAfter, startAt } from '../server/places.js'
 import type { RequestOptions } from '../server/request.js'

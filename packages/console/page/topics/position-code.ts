@@ -1,4 +1,4 @@
-import { idOrTimeOfText } from '@goethe/core/internal'
+import { idOrTimeOfText } from '@goethe/core/internal/arguments'
 
 const nanosecondsPerMs = 1_000_000n
 

@@ -1,5 +1,5 @@
 /** The events of a tag, together with their dead letters, which a read with tags leaves out. */
-import { letterTopicOf } from '@goethe/core/internal'
+import { letterTopicOf } from '@goethe/core/internal/consumer'
 import { hasSpreadLetters } from '../server/letter-topics.js'
 import type { EventPage, StoredEvent } from '../server/answers.js'
 import { type CursorList, cursorsPath, reads } from '../server/cursors.js'

@@ -1,5 +1,6 @@
 import { LogEvent } from '@goethe/core'
-import { EventAttributes, withTime } from '@goethe/core/internal'
+import { EventAttributes } from '@goethe/core/internal/api'
+import { withTime } from '@goethe/core/internal/format'
 import { CloudEvent } from 'cloudevents'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

@@ -3,7 +3,7 @@
  * has all other attributes.
  */
 import { ArgumentError, type LogEvent, type NewEvent, isGoetheError } from '@goethe/core'
-import { checkAppend } from '@goethe/core/internal'
+import { checkAppend } from '@goethe/core/internal/append'
 import { isJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import {
   type AttributeValue,

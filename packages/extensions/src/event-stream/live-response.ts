@@ -13,19 +13,17 @@ import {
   isGoetheError,
   systemClock,
 } from '@goethe/core'
+import { clockOf } from '@goethe/core/internal/api'
 import {
-  type OrderedReadOptions,
   checkNumber,
   checkOptions,
   checkReadTopics,
-  clockOf,
   describeValue,
   exactTime,
   isTimePosition,
-  logOrderKey,
-  lostTopic,
   pointOfText,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { type OrderedReadOptions, logOrderKey, lostTopic } from '@goethe/core/internal/read'
 import { type LiveRequest, checkRequest, isKnownHttp1, resumeIdOf } from './live-request.js'
 import {
   type EventBatches,

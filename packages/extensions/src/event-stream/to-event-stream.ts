@@ -1,6 +1,7 @@
 /** Sends events to web pages, which receive them with `EventSource`. */
 import { ArgumentError, type LogEvent, isGoetheError, systemClock } from '@goethe/core'
-import { describeValue, withHeartbeats } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
+import { withHeartbeats } from '@goethe/core/internal/read'
 
 export interface EventStreamOptions {
   /**

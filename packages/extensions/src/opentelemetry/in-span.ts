@@ -1,4 +1,5 @@
-import { type TracedStep, isError } from '@goethe/core/internal'
+import type { TracedStep } from '@goethe/core/internal/api'
+import { isError } from '@goethe/core/internal/support'
 import { type Link, SpanKind, type SpanOptions, SpanStatusCode, trace } from '@opentelemetry/api'
 import { isGoetheError } from '@goethe/core'
 

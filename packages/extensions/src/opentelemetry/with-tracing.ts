@@ -1,5 +1,5 @@
 import type { AppendEntry, BasicLogApi, NewEvent, Payload } from '@goethe/core'
-import { type TracingHooks, inStepSpanKey } from '@goethe/core/internal'
+import { type TracingHooks, inStepSpanKey } from '@goethe/core/internal/api'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { servableWrapper } from '../served-layer.js'
 import { type Appends, replacedAppends } from '../with-appends.js'

@@ -3,7 +3,7 @@
  * have any declared version, and may belong to the workflow journal of a client.
  */
 import { ArgumentError, type NewEvent, type Payload, type TimeInput } from '@goethe/core'
-import { checkTime } from '@goethe/core/internal'
+import { checkTime } from '@goethe/core/internal/append'
 import { cloudEventType } from '../cloudevents/media-type.js'
 import { isJournalType, keepingJournals } from './callers-journals.js'
 import { checkedInItsVersion, refuseUnnamedVersion } from './callers-versions.js'

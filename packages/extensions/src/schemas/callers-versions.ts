@@ -7,7 +7,7 @@
  * of its readers, which is one version later after `prepare`.
  */
 import { ArgumentError, type LogEvent, type NewEvent } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 import { checkedBy, storedData } from './checked-new-event.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { refuseNewerFields, refuseReplacedFields } from './forgotten-version.js'

@@ -3,7 +3,7 @@
  * knows. It then postpones the event for another worker, instead of using up its attempts.
  */
 import type { ConsumerApi, Delivery, LogEvent, NackOptions } from '@goethe/core'
-import { isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { mappedIterator } from './mapped-reader.js'

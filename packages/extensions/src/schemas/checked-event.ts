@@ -1,7 +1,7 @@
 import { LogEvent } from '@goethe/core'
 import type { EventSchema } from './event-schema.js'
 import type { NewerVersionError } from './schema-error.js'
-import { allowCopies } from '@goethe/core/internal'
+import { allowCopies } from '@goethe/core/internal/support'
 
 /** A stored event whose data is checked by a schema when a program asks for it. */
 export class CheckedEvent extends LogEvent {

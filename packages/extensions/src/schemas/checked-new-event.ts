@@ -12,7 +12,8 @@ import {
   type Payload,
   type TimeInput,
 } from '@goethe/core'
-import { checkKeptInJson, checkTime, describeValue } from '@goethe/core/internal'
+import { checkKeptInJson, checkTime } from '@goethe/core/internal/append'
+import { describeValue } from '@goethe/core/internal/arguments'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson, jsonOf } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'

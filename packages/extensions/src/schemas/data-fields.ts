@@ -1,6 +1,6 @@
 /** Finds the fields in which the input and the output of a schema differ, and changes fields of JSON. */
 import type { NewEvent } from '@goethe/core'
-import { isMap, isSet } from '@goethe/core/internal'
+import { isMap, isSet } from '@goethe/core/internal/support'
 import { isObject } from './same-output.js'
 
 declare class TextDecoder {

@@ -6,7 +6,8 @@
  * read runs the schema. An output is its "own input" if the schema gives it back when it runs on that output's JSON.
  */
 import { ArgumentError, type LogEvent } from '@goethe/core'
-import { describeValue, isPromise } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
+import { isPromise } from '@goethe/core/internal/support'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { dataOfJson } from './data-fields.js'
 import { type OldOutput, OutputCheck } from './output-check.js'

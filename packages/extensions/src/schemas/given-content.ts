@@ -8,8 +8,8 @@ import {
   checkAppend,
   checkAppendAll,
   fingerprintOf,
-  plainCopy,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/append'
+import { plainCopy } from '@goethe/core/internal/arguments'
 import { plainEvent } from '../new-events.js'
 
 /** Returns the options of an append with an idempotency key, with a fingerprint. */

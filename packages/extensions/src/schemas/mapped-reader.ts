@@ -1,5 +1,5 @@
 import type { DisposableReader, LogEvent } from '@goethe/core'
-import type { Drain, Reader } from '@goethe/core/internal'
+import type { Drain, Reader } from '@goethe/core/internal/read'
 import { withMembers } from '../with-members.js'
 
 /** Returns a reader whose events are replaced by what a function returns for them. */

@@ -1,5 +1,6 @@
 import type { Delivery } from '@goethe/core'
-import { dateOf, warn } from '@goethe/core/internal'
+import { dateOf } from '@goethe/core/internal/basics'
+import { warn } from '@goethe/core/internal/warnings'
 import type { NewerVersionError } from './schema-error.js'
 
 /**

@@ -7,7 +7,7 @@
  * differences, or the schema's issues.
  */
 import { ArgumentError } from '@goethe/core'
-import { warn } from '@goethe/core/internal'
+import { warn } from '@goethe/core/internal/warnings'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { setFields } from './data-fields.js'
 import { type ShapeTest, shapeTestOf } from './declared-shape.js'

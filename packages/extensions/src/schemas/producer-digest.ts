@@ -3,7 +3,9 @@
  * event whose data the schema changes gets a digest of the unchanged values, which the log compares instead.
  */
 import type { NewEvent, Payload } from '@goethe/core'
-import { bytesOfText, contentHash, producerDigestName } from '@goethe/core/internal'
+import { producerDigestName } from '@goethe/core/internal/append'
+import { contentHash } from '@goethe/core/internal/format'
+import { bytesOfText } from '@goethe/core/internal/text'
 import { withMetadata } from '../new-events.js'
 import { dataOfJson, jsonOf } from './data-fields.js'
 import { isObject } from './same-output.js'

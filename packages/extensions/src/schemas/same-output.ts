@@ -1,4 +1,4 @@
-import { isDate, isMap, isSet } from '@goethe/core/internal'
+import { isDate, isMap, isSet } from '@goethe/core/internal/support'
 
 /** Whether two outputs of a schema are equal, as far as a program can see from outside. */
 export function isSameOutput(one: unknown, other: unknown, seen = new Set<unknown>()): boolean {

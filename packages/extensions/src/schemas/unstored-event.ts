@@ -1,5 +1,6 @@
 import { LogEvent, type NewEvent } from '@goethe/core'
-import { EventAttributes, isBytes } from '@goethe/core/internal'
+import { EventAttributes } from '@goethe/core/internal/api'
+import { isBytes } from '@goethe/core/internal/support'
 import { jsonOf } from './data-fields.js'
 
 declare class TextEncoder {

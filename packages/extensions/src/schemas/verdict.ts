@@ -1,6 +1,6 @@
 /** Runs a Standard Schema without throwing. A `Verdict` is its result: an output, or issues. */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import { isPromise } from '@goethe/core/internal'
+import { isPromise } from '@goethe/core/internal/support'
 
 export type Issue = StandardSchemaV1.Issue
 

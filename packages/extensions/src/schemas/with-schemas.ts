@@ -10,14 +10,13 @@ import {
 } from '@goethe/core'
 import {
   type SchemaHooks,
-  checkAwaited,
   checkedEventKey,
   checkedNewEventKey,
-  describeValue,
-  isNamedByProgram,
   needsTypesKey,
   uncheckedKey,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/api'
+import { isNamedByProgram } from '@goethe/core/internal/append'
+import { checkAwaited, describeValue } from '@goethe/core/internal/arguments'
 import { mapEvents } from '../new-events.js'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { servableWrapper } from '../served-layer.js'

@@ -1,6 +1,6 @@
 /** The rows that one call appends, and the entries of that call. */
 import type { AppendEntry, NewEvent } from '@goethe/core'
-import { eventTimeArgument } from '@goethe/core/internal'
+import { eventTimeArgument } from '@goethe/core/internal/arguments'
 import { type InputEvent, eventToAppend } from '../events/new-event.js'
 
 export interface BatchRow {

@@ -1,5 +1,5 @@
 import type { EventLogApi } from '@goethe/core'
-import { pointOfText } from '@goethe/core/internal'
+import { pointOfText } from '@goethe/core/internal/arguments'
 
 /** Returns the last id that a log has assigned, even if that event is removed. It is 0n for a new log. */
 export async function lastIdOf(log: EventLogApi): Promise<bigint> {

@@ -4,7 +4,7 @@
  *
  * When the clocks go back, an hour of local time occurs twice. The first and the second time are its two "passes".
  */
-import type { EventAttributes } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
 import {
   type AttributeFieldOptions,
   AttributeFields,

@@ -1,5 +1,5 @@
 /** Reads the fields of events that are JSON objects. */
-import { metadataDepthMax } from '@goethe/core/internal'
+import { metadataDepthMax } from '@goethe/core/internal/basics'
 import { elementsOfJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import type { InputRecord } from '../records/input-record.js'
 import { InputError } from '../input-error.js'

@@ -1,6 +1,6 @@
 /** Makes the key of an event from the fields of --key-field. Stored keys depend on this form, so it must never change. */
 import { hash } from 'node:crypto'
-import { labelBytesMax } from '@goethe/core/internal'
+import { labelBytesMax } from '@goethe/core/internal/basics'
 import { InputError } from '../input-error.js'
 import type { InputRecord } from '../records/input-record.js'
 import { type JsonObject, describeField, fieldOf } from './json-fields.js'

@@ -3,7 +3,7 @@
  * that hold its topic, time, key, payload, type, tags and metadata.
  */
 import { escapeTopic } from '@goethe/core'
-import type { EventAttributes } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
 import { compactJson } from '@goethe/protocol/text'
 import type { FieldTimes } from '../times/field-time.js'
 import type { AttributeFields } from './attribute-fields.js'

@@ -1,5 +1,7 @@
 import { ArgumentError, type NewEvent } from '@goethe/core'
-import { type EventAttributes, checkAppend, metadataDepthMax } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import { checkAppend } from '@goethe/core/internal/append'
+import { metadataDepthMax } from '@goethe/core/internal/basics'
 import { InputError } from '../input-error.js'
 import { isDeeperThan } from './json-fields.js'
 

@@ -4,7 +4,7 @@
  * A server with schemas stores the output of a schema instead of the row itself, and says so in the event's metadata.
  */
 import { hash } from 'node:crypto'
-import { msOfTime } from '@goethe/core/internal'
+import { msOfTime } from '@goethe/core/internal/basics'
 import { textOf } from '@goethe/protocol/text'
 import type { InputEvent } from './new-event.js'
 import { contradicts, isSameValue, outlineOf, valueOf } from './same-values.js'

@@ -2,13 +2,9 @@
  * Parses events as `goethe read --json`, `goethe export` and the HTTP API write them: JSON objects
  * with a payload, and with the topic, the type and all else that the log knows about the event.
  */
-import {
-  type EventAttributes,
-  eventIdOfText,
-  hasRecords,
-  isLetterTopic,
-  isOwnTopic,
-} from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import { eventIdOfText, isLetterTopic } from '@goethe/core/internal/arguments'
+import { hasRecords, isOwnTopic } from '@goethe/core/internal/format'
 import { bytesOfBase64, bytesOfHex, compactJson, lostNumberOfJson } from '@goethe/protocol/text'
 import { withArrayAdvice } from './array-advice.js'
 import { type Attributes, joinedAttributes } from './new-event.js'

@@ -6,7 +6,7 @@
  * each event until a row "takes" it, which means that the event stands for that row. Until then, the event is "free".
  */
 import type { EventLogApi, LogEvent, ReadOptions, TopicDescription } from '@goethe/core'
-import { earliestTimeMs, futureTimeMsMax } from '@goethe/core/internal'
+import { earliestTimeMs, futureTimeMsMax } from '@goethe/core/internal/basics'
 import type { InputEvent } from '../events/new-event.js'
 import {
   digestOf,

@@ -1,6 +1,6 @@
 /** A trimmed event cannot be compared with a row. Only the row's time can show that it is new. */
 import type { LogEvent, TopicDescription } from '@goethe/core'
-import { futureTimeMsMax } from '@goethe/core/internal'
+import { futureTimeMsMax } from '@goethe/core/internal/basics'
 import { InputError } from '../input-error.js'
 import type { InputEvent } from '../events/new-event.js'
 import { hasSamePayload, millisecondOf } from '../events/row-content.js'

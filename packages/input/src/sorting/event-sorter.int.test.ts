@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { EventAttributes } from '@goethe/core/internal'
+import { EventAttributes } from '@goethe/core/internal/api'
 import * as fc from 'fast-check'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { EventSorter } from './event-sorter.js'

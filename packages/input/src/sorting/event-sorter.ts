@@ -3,7 +3,7 @@
  * temporary file as a sorted run. At the end it merges the runs. Events with the same time keep their order,
  * unless the input is newest first.
  */
-import { PriorityQueue } from '@goethe/core/internal'
+import { PriorityQueue } from '@goethe/core/internal/level'
 import { InputError } from '../input-error.js'
 import type { InputEvent } from '../events/new-event.js'
 import { SortFile } from './sort-file.js'

@@ -2,7 +2,7 @@
  * An event as a sort keeps it. The header has the event's time, the size of the record and the offset of the payload.
  * The other fields follow as JSON, and the payload comes last.
  */
-import { EventAttributes } from '@goethe/core/internal'
+import { EventAttributes } from '@goethe/core/internal/api'
 import type { InputEvent } from '../events/new-event.js'
 
 /** An event with its place in the input, such as `Line 3 of events.ndjson`. */

@@ -1,12 +1,12 @@
+import { timeMin } from '@goethe/core/internal/arguments'
+import { dateOf } from '@goethe/core/internal/basics'
 import {
   type ParsedText,
   calendarDatesOfDigits,
-  dateOf,
   datePartsOf,
-  timeMin,
   timeOfParts,
   timeOfText,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/text'
 import { InputError } from '../input-error.js'
 import { LocalTimes } from './local-times.js'
 import {

@@ -2,7 +2,8 @@
  * Converts the local times of a zone to UNIX time. As in Temporal, a time that the clocks skip moves ahead by the length
  * of the gap, and a time that they show twice needs a rule.
  */
-import { TimeZone, isAmbiguousZone, msOfTime } from '@goethe/core/internal'
+import { TimeZone, isAmbiguousZone } from '@goethe/core/internal/arguments'
+import { msOfTime } from '@goethe/core/internal/basics'
 import { InputError } from '../input-error.js'
 import { type OrderOptions, RepeatedHour } from './repeated-hour.js'
 

@@ -1,5 +1,5 @@
 /** Proposes values of --time-format for a date that was refused. Only the user can choose among them. */
-import { timeOfParts } from '@goethe/core/internal'
+import { timeOfParts } from '@goethe/core/internal/text'
 import { InputError } from '../input-error.js'
 import { type Digits, digitsOf, otherCountsOf, timeOfCount, unixCountOf } from './number-times.js'
 import {

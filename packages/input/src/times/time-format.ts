@@ -1,5 +1,5 @@
 /** Reads dates in a form that the user describes with the directives of strptime, such as `%d.%m.%Y`. */
-import { type DateParts, offsetMinutesOf } from '@goethe/core/internal'
+import { type DateParts, offsetMinutesOf } from '@goethe/core/internal/text'
 import { InputError } from '../input-error.js'
 import { timeCounts } from './number-times.js'
 import { zoneNameInFormat } from './zone-names.js'

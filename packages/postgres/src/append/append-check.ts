@@ -2,21 +2,17 @@
  * Checks an append before it joins the queue or a transaction: as every log does, and against the limits of one statement.
  * A part is what one append adds to one topic, with its conditions. An `appendAll` has several parts.
  */
+import type { AppendAllOptions, AppendEntry, AppendOptions } from '@goethe/core/internal/api'
 import {
-  type AppendAllOptions,
-  type AppendEntry,
-  type AppendOptions,
   type AppendPart,
-  type Clock,
-  GoetheError,
   addKeys,
   bytesOfPart,
   checkAppend,
   checkAppendAll,
-  checkSignal,
-  nameBytes,
   sizeRefusal,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/append'
+import { checkSignal, nameBytes } from '@goethe/core/internal/arguments'
+import { type Clock, GoetheError } from '@goethe/core/internal/basics'
 import { postgresAppendBytesMax, postgresAppendEventsMax } from '../limits.js'
 import { checkRecurrences } from '../schedule/changes.js'
 

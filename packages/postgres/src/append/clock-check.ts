@@ -1,5 +1,6 @@
 /** Warns if the ids of new events are far ahead of the database's clock, which gives them. */
-import { isFarFrom, isFirstCheck, warnOfClockBehind } from '@goethe/core/engine'
+import { isFarFrom, warnOfClockBehind } from '@goethe/core/internal/append'
+import { isFirstCheck } from '@goethe/core/internal/warnings'
 import type { LogContext } from '../context.js'
 
 /** This process's clock may be the wrong one. So it only raises the question, which the database answers once. */

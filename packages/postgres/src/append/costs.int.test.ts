@@ -1,4 +1,4 @@
-import { producerResultsMax } from '@goethe/core/engine'
+import { producerResultsMax } from '@goethe/core/internal/basics'
 import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'

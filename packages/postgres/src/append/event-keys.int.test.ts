@@ -1,4 +1,4 @@
-import type { NewEvent, Receipt } from '@goethe/core/engine'
+import type { NewEvent, Receipt } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { problemsOf } from '../../tests-support/exports.js'

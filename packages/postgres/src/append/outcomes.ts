@@ -5,16 +5,13 @@
  *
  * A part is what one append adds to one topic, with its conditions. An `appendAll` has several parts.
  */
+import type { Durability, Receipt } from '@goethe/core/internal/api'
 import {
   type AppendPart,
   AppendReceipt,
-  type Durability,
-  GoetheError,
-  type Receipt,
   conflictWith,
   contentOfTags,
   deletedSince,
-  incompleteState,
   eventKeyConflict,
   givenTimesOf,
   hasEventKeys,
@@ -25,7 +22,9 @@ import {
   sequenceRefusal,
   unmetExpectation,
   unorderedParts,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/append'
+import { GoetheError } from '@goethe/core/internal/basics'
+import { incompleteState } from '@goethe/core/internal/history'
 import type { StoredRange } from '../operations/log.js'
 import { isKeyLookUp } from './write-request.js'
 

@@ -1,5 +1,5 @@
 /** An older schema would store some events under a wrong time or twice, so the log refuses them, and asks for the upgrade. */
-import type { AppendPart } from '@goethe/core/engine'
+import type { AppendPart } from '@goethe/core/internal/append'
 import type { Database } from '../database/database.js'
 import { ownTimesVersion } from '../database/versions.js'
 import type { CheckedAppend } from './append-check.js'

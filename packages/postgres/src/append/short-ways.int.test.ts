@@ -1,4 +1,4 @@
-import type { AppendOptions, NewEvent } from '@goethe/core/engine'
+import type { AppendOptions, NewEvent } from '@goethe/core/internal/api'
 import { describe, expect, test } from 'vitest'
 import { begin, commit, leave } from '../../tests-support/pending.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'

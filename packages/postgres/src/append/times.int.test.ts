@@ -1,4 +1,6 @@
-import { type AppendEntry, dateOf, silenceWarnings } from '@goethe/core/engine'
+import type { AppendEntry } from '@goethe/core/internal/api'
+import { dateOf } from '@goethe/core/internal/basics'
+import { silenceWarnings } from '@goethe/core/internal/warnings'
 import { manualClock } from '@goethe/core/testing'
 import type { PoolClient } from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'

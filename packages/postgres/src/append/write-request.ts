@@ -7,15 +7,13 @@
  */
 import {
   type AppendPart,
-  futureTimeMsMax,
   givenTimesOf,
   hasEventKeys,
-  msOfTime,
-  producerResultsMax,
-  readsTopic,
   type CheckedConflict,
-  unlimitedTopicsOf,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/append'
+import { readsTopic } from '@goethe/core/internal/arguments'
+import { futureTimeMsMax, msOfTime, producerResultsMax } from '@goethe/core/internal/basics'
+import { unlimitedTopicsOf } from '@goethe/core/internal/history'
 import { Payloads, rowOf } from '../database/event-rows.js'
 import { textOfId } from '../database/ids.js'
 import { searchOf } from '../database/search.js'

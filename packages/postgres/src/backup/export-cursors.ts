@@ -3,6 +3,7 @@
  * record those that are finished, so this file computes the one from the other. For one topic, the record has ranges of
  * sequences. For several topics, it has spans, which are ranges of ids.
  */
+import { isOverSeveral } from '@goethe/core/internal/arguments'
 import {
   type CursorRecord,
   type InheritedWork,
@@ -11,9 +12,8 @@ import {
   type StoredSpan,
   encodeCursor,
   interruptedQuery,
-  isOverSeveral,
   newCursor,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/format'
 import { type ItemRow, type NamedRecord, hashedTextOf } from './records.js'
 
 /** See `export_deliveries` in export-cursors.sql. */

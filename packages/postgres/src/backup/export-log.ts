@@ -3,31 +3,35 @@
  * single snapshot, page by page (export.sql), and passes them to core's `ExportWriter`. The SQL calls each kind a part.
  * That format groups events into blocks and commits, which PostgreSQL does not store, so this file forms them.
  */
+import type {
+  ByteSink,
+  ExportOptions,
+  LogEvent,
+  Retention,
+  TransferResult,
+} from '@goethe/core/internal/api'
 import {
-  Block,
-  type ByteSink,
-  type Deletion,
-  type ExportHeader,
-  type ExportOptions,
-  ExportWriter,
-  GoetheError,
-  type LogEvent,
   type Output,
-  type Retention,
-  type Span,
-  type TransferResult,
-  abortedError,
   checkExport,
-  divergedExportError,
-  encodeEvents,
-  exportVersionOf,
-  includes,
-  lineageOf,
   outputOf,
-  pointOfHeader,
   pointOfText,
   textOfPoint,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/arguments'
+import {
+  type Deletion,
+  ExportWriter,
+  divergedExportError,
+  pointOfHeader,
+} from '@goethe/core/internal/backup'
+import { GoetheError, abortedError } from '@goethe/core/internal/basics'
+import {
+  Block,
+  type ExportHeader,
+  type Span,
+  encodeEvents,
+  exportVersionOf,
+} from '@goethe/core/internal/format'
+import { includes, lineageOf } from '@goethe/core/internal/history'
 import type { LogContext } from '../context.js'
 import { eventsOf } from '../database/event-rows.js'
 import { textOfId } from '../database/ids.js'

@@ -3,18 +3,15 @@
  * `deliveries` needs a row for each open one. So this file computes the ranges of open events, and the database finds the
  * events in them.
  */
+import { LogEvent } from '@goethe/core/internal/api'
+import { checkCursorTopics, isOverSeveral, replayConsumer } from '@goethe/core/internal/arguments'
+import { type Spanned, spannedOf } from '@goethe/core/internal/cursor'
 import {
   type CursorRecord,
-  LogEvent,
-  type Spanned,
-  checkCursorTopics,
   interruptedIdsOf,
   isDelayed,
-  isOverSeveral,
-  replayConsumer,
-  spannedOf,
   storedAttributes,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/format'
 import { textOfId } from '../database/ids.js'
 import { pageEventsMax } from '../limits.js'
 import type { CursorName, SeekTarget } from '../operations/fields.js'

@@ -1,13 +1,7 @@
 /** Stores the commits of an export, in steps of a bounded size. */
-import {
-  type Block,
-  GoetheError,
-  type ImportOptions,
-  type LogEvent,
-  isRedacted,
-  originOf,
-  topicsOf,
-} from '@goethe/core/engine'
+import type { ImportOptions, LogEvent } from '@goethe/core/internal/api'
+import { GoetheError } from '@goethe/core/internal/basics'
+import { type Block, isRedacted, originOf, topicsOf } from '@goethe/core/internal/format'
 import { Payloads, rowOf } from '../database/event-rows.js'
 import { callBytesMax, importedRowsMax, postgresEventBytesMax } from '../limits.js'
 import type { ImportSteps } from './import-steps.js'

@@ -3,19 +3,17 @@
  * such as cursors. This file turns each part into rows, which `ImportSteps` sends in short transactions. import.sql tells
  * the steps.
  */
+import type { ImportOptions, TransferResult } from '@goethe/core/internal/api'
+import { checkImport } from '@goethe/core/internal/arguments'
 import {
-  type ExportHeader,
   type ExportPart,
-  type ImportOptions,
-  type TransferResult,
-  checkImport,
-  decodeCursor,
   importResult,
   readExport,
   readingExport,
   runningImportError,
-  restoredPauseMs,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/backup'
+import { restoredPauseMs } from '@goethe/core/internal/basics'
+import { type ExportHeader, decodeCursor } from '@goethe/core/internal/format'
 import type { LogContext } from '../context.js'
 import { importDeliveries, openWorkOf, rowOfCursor, withInterruptedJobs } from './import-cursors.js'
 import { EventImport } from './import-events.js'

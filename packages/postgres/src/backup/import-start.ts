@@ -1,23 +1,16 @@
 /** Decides whether an export continues the log. An import changes nothing before these checks have passed. */
+import { barePoint, pointOfText, textOfPoint } from '@goethe/core/internal/arguments'
 import {
-  type ExportHeader,
-  GoetheError,
-  type Span,
-  barePoint,
   checkFollows,
-  includes,
   lackingTopicsMax,
-  lineageOf,
-  lossOfMarks,
   otherHistoryError,
   ownChangesError,
   pointOfHeader,
-  pointOfText,
-  textOfPoint,
   topicRefusal,
-  withLoss,
-  featuresOfExport,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/backup'
+import { GoetheError } from '@goethe/core/internal/basics'
+import { type ExportHeader, type Span, featuresOfExport } from '@goethe/core/internal/format'
+import { includes, lineageOf, lossOfMarks, withLoss } from '@goethe/core/internal/history'
 import type { Database } from '../database/database.js'
 import { idMax } from '../database/ids.js'
 import { ownTimesVersion } from '../database/versions.js'

@@ -1,5 +1,6 @@
 /** Sends the steps of one import to the functions of import.sql, import-topics.sql and import-records.sql. */
-import { type AbortSignalLike, abortedError } from '@goethe/core/engine'
+import type { AbortSignalLike } from '@goethe/core/internal/api'
+import { abortedError } from '@goethe/core/internal/basics'
 import type { LogContext } from '../context.js'
 import { callBytesMax, importedRowsMax } from '../limits.js'
 import type {

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { EventLog } from '@goethe/core'
-import type { ConsumerOptions, EventLogApi, ReadTopics } from '@goethe/core/engine'
+import type { ConsumerOptions, EventLogApi, ReadTopics } from '@goethe/core/internal/api'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { anyMatch } from '../../../core/src/contract/consumer/open-workers.js'

@@ -1,23 +1,18 @@
 /** Turns producers, scheduled events and reports of projections from rows into core's records, and back. */
+import type { EventQueryItem, ProjectionState, ReadTopics } from '@goethe/core/internal/api'
+import { allTopics, checkQuery, checkReadTopics } from '@goethe/core/internal/arguments'
+import { HashedQuery } from '@goethe/core/internal/cursor'
 import {
   BytePool,
-  type EventQueryItem,
-  HashedQuery,
   ProducerResults,
-  type ProjectionState,
-  type ReadTopics,
   type RecordType,
   type StoredReport,
-  allTopics,
-  checkQuery,
-  checkReadTopics,
   decodeWaiting,
   encodeCursor,
   encodeWaiting,
   newCursor,
-  reportConsumer,
-  reportedQuery,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/format'
+import { reportConsumer, reportedQuery } from '@goethe/core/internal/reports'
 import { textOfId } from '../database/ids.js'
 import { searchOf } from '../database/search.js'
 import type { ListedError } from '../operations/reports.js'

@@ -1,12 +1,7 @@
 /** Walks through the checks of verify.sql. */
-import {
-  type AbortSignalLike,
-  type VerifyOptions,
-  type VerifyStep,
-  abortedError,
-  checkOptions,
-  checkSignal,
-} from '@goethe/core/engine'
+import type { AbortSignalLike, VerifyOptions, VerifyStep } from '@goethe/core/internal/api'
+import { checkOptions, checkSignal } from '@goethe/core/internal/arguments'
+import { abortedError } from '@goethe/core/internal/basics'
 import type { LogContext } from '../context.js'
 import { callBytesMax, pageEventsMax } from '../limits.js'
 import type { VerifiedPage, VerifyOperations, VerifyRequest } from '../operations/backup.js'

@@ -2,13 +2,8 @@
  * The snapshot of an export must have no pending event; see pending.sql. Otherwise the export would lack a committed
  * event, and could still have the acknowledgement of the job that has appended it.
  */
-import {
-  type AbortSignalLike,
-  GoetheError,
-  abortedError,
-  isGoetheError,
-  unlessAborted,
-} from '@goethe/core/engine'
+import { type AbortSignalLike, unlessAborted } from '@goethe/core/internal/api'
+import { GoetheError, abortedError, isGoetheError } from '@goethe/core/internal/basics'
 import type { LogContext } from '../context.js'
 import type { Snapshot } from '../database/snapshot.js'
 

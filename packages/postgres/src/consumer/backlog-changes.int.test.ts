@@ -1,5 +1,5 @@
 import { EventLog } from '@goethe/core'
-import type { ConsumerOptions, EventLogApi, ReadTopics } from '@goethe/core/engine'
+import type { ConsumerOptions, EventLogApi, ReadTopics } from '@goethe/core/internal/api'
 import { describe, expect, test } from 'vitest'
 import { steadyLevel } from '../../../core/tests-support/unsteady-level.js'
 import { move, problemsOf } from '../../tests-support/exports.js'

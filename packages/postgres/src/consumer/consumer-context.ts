@@ -1,4 +1,4 @@
-import type { CheckedConsumer } from '@goethe/core/engine'
+import type { CheckedConsumer } from '@goethe/core/internal/consumer'
 import type { LogContext } from '../context.js'
 import type { CursorName } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'

@@ -3,25 +3,26 @@
  * `settle_letters` of dead-letters.sql then hands them back or discards them, each at most once. To settle a letter is to
  * do either.
  */
+import type {
+  DeadLetterAction,
+  DeadLetterOrigin,
+  LogEvent,
+  ReplayResult,
+} from '@goethe/core/internal/api'
 import {
-  type DeadLetterAction,
-  type DeadLetterOrigin,
-  type LogEvent,
   type OwnReplayOptions,
-  type ReplayResult,
   checkDiscard,
   checkReplay,
   checkSettle,
-  eventsWithIds,
   forbiddenLetterError,
   noConsumerReason,
   noWorkerReason,
-  originOf,
   otherTopicsReason,
   refusedRetryError,
   replayConsumer,
-  topicsOf,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/arguments'
+import { originOf, topicsOf } from '@goethe/core/internal/format'
+import { eventsWithIds } from '@goethe/core/internal/read'
 import type { LogContext } from '../context.js'
 import type { Readers } from '../read/readers.js'
 

@@ -3,14 +3,14 @@
  * settlement, which goes with the worker's next call. It also keeps the timer of the timeout, and aborts the signal if the
  * lease is lost.
  */
+import type { GoetheError } from '@goethe/core/internal/basics'
 import {
   DeliveryShell,
-  type GoetheError,
   type SettlingAction,
   delayAfterCloseMs,
   deliveryEndedError,
   noAckText,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/consumer'
 import type { ConsumerContext } from './consumer-context.js'
 import { type LeaseClocks, type Moment, watchLease } from './lease-term.js'
 import { type Lease, type Settlement, eventOf, settlementOf } from './leases.js'

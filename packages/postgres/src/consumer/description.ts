@@ -3,15 +3,12 @@ import {
   type ConsumerDescription,
   type DelayedEvent,
   type DescribeConsumerOptions,
-  type FoundBacklog,
   type ReadTopics,
-  backlogOf,
-  checkDescribeConsumer,
-  dateOf,
-  originOf,
-  storedAttributes,
   withJson,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/api'
+import { dateOf } from '@goethe/core/internal/basics'
+import { type FoundBacklog, backlogOf, checkDescribeConsumer } from '@goethe/core/internal/consumer'
+import { originOf, storedAttributes } from '@goethe/core/internal/format'
 import { backlogByQuery } from '../cursor/plain-cursors.js'
 import type { Database } from '../database/database.js'
 import type {

@@ -1,5 +1,5 @@
 /** Shows in one transaction that all resting workers of a log live; see rest.sql. */
-import { absentQueryMs } from '@goethe/core/engine'
+import { absentQueryMs } from '@goethe/core/internal/basics'
 import type { Database } from '../database/database.js'
 import { instanceCallMs, instanceSilenceMs } from '../limits.js'
 import type { CursorName } from '../operations/fields.js'

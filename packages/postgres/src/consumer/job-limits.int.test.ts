@@ -1,4 +1,5 @@
-import { type Delivery, workerReturnMs } from '@goethe/core/engine'
+import type { Delivery } from '@goethe/core/internal/api'
+import { workerReturnMs } from '@goethe/core/internal/basics'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'

@@ -1,4 +1,5 @@
-import { GoetheError, setSilenceTimer, silenceStepMs } from '@goethe/core/engine'
+import { GoetheError } from '@goethe/core/internal/basics'
+import { setSilenceTimer, silenceStepMs } from '@goethe/core/internal/consumer'
 import type { LogContext } from '../context.js'
 
 /** A point in time, by the elapsed time of the log's clock and by `performance.now()`. */

@@ -3,21 +3,18 @@
  * This file decodes leases, decides whether a failure leads to a retry or to a burial, which makes a dead letter, and
  * encodes the settlements. The workers of this process and those of a server's clients share it.
  */
+import { LogEvent } from '@goethe/core/internal/api'
+import { isMatch, unwantedEventText } from '@goethe/core/internal/arguments'
+import type { GoetheError } from '@goethe/core/internal/basics'
 import {
-  type GoetheError,
-  LogEvent,
   type SettlingAction,
   deadLetterPart,
   interruptedAttemptText,
-  isMatch,
   isOwedLastAttempt,
-  isRedacted,
   letterTopicOf,
-  originalOf,
   retryDelayMs,
-  storedAttributes,
-  unwantedEventText,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/consumer'
+import { isRedacted, originalOf, storedAttributes } from '@goethe/core/internal/format'
 import { eventsOf, rowOf } from '../database/event-rows.js'
 import type { LeasedEvents, SettlementRow } from '../operations/consumers.js'
 import type { ConsumerContext } from './consumer-context.js'

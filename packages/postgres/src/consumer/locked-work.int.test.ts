@@ -1,4 +1,4 @@
-import type { ConsumerOptions, EventLogApi } from '@goethe/core/engine'
+import type { ConsumerOptions, EventLogApi } from '@goethe/core/internal/api'
 import { describe, expect, test, vi } from 'vitest'
 import { problemsOf } from '../../tests-support/exports.js'
 import { entriesUnderLock } from '../../tests-support/locked-work.js'

@@ -1,5 +1,5 @@
 import { runBatches } from '@goethe/core'
-import { nextTurn } from '@goethe/core/engine'
+import { nextTurn } from '@goethe/core/internal/support'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'

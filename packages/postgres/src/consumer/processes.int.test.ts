@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import type { Delivery } from '@goethe/core/engine'
+import type { Delivery } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { anyMatch } from '../../../core/src/contract/consumer/open-workers.js'

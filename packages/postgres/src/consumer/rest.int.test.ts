@@ -1,4 +1,4 @@
-import type { ConsumerOptions, ReadTopics } from '@goethe/core/engine'
+import type { ConsumerOptions, ReadTopics } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { faultyPool } from '../../tests-support/faulty-pool.js'

@@ -1,4 +1,4 @@
-import type { ConsumerApi, ConsumerOptions } from '@goethe/core/engine'
+import type { ConsumerApi, ConsumerOptions } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { anyMatch } from '../../../core/src/contract/consumer/open-workers.js'

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import type { ConsumerApi, EventLogApi } from '@goethe/core/engine'
+import type { ConsumerApi, EventLogApi } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { faultyPool } from '../../tests-support/faulty-pool.js'

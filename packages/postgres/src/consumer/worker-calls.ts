@@ -2,13 +2,15 @@
 import {
   type GoetheError,
   absentQueryMs,
-  deliveryEndedError,
   elapsedMsOf,
-  endedByOthersError,
   isGoetheError,
+} from '@goethe/core/internal/basics'
+import {
+  deliveryEndedError,
   limitDiffersWarning,
   limitEachDiffersWarning,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/consumer'
+import { endedByOthersError } from '@goethe/core/internal/cursor'
 import { consumerStepsMax, cursorCheckMs, instanceCallMs, pageBytesMax } from '../limits.js'
 import type { ConsumeAnswer, Demand, Standing, WorkerRequest } from '../operations/consumers.js'
 import type { RequestOf } from '../operations/index.js'

@@ -5,25 +5,24 @@
  */
 import {
   type AbortSignalLike,
-  type CheckedCursor,
   type CursorPosition,
-  type CursorReadBounds,
-  type CursorTransport,
   type EventReader,
   type EventReference,
   type Position,
-  abortedError,
+  withJson,
+} from '@goethe/core/internal/api'
+import { checkPosition, isOverSeveral, notesMovedBackError } from '@goethe/core/internal/arguments'
+import { abortedError, dateOf } from '@goethe/core/internal/basics'
+import {
+  type CheckedCursor,
+  type CursorReadBounds,
+  type CursorTransport,
   alreadyCommittedError,
-  checkPosition,
-  dateOf,
   eventNotFoundError,
   holdFields,
-  isOverSeveral,
   missedEventsError,
-  notesMovedBackError,
   takenOverError,
-  withJson,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/cursor'
 import type { LogContext } from '../context.js'
 import { idMax, textOfId } from '../database/ids.js'
 import type { StoredPosition } from '../operations/cursors.js'

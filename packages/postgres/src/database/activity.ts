@@ -11,7 +11,8 @@
  * process cancels a statement that it gives up, and keeps its connection borrowed until it has ended. Where that fails, as
  * behind RDS Proxy, the statement is abandoned: the next probe, or the next user of any connection, ends its session.
  */
-import { nextTurn, systemClock } from '@goethe/core/basics'
+import { systemClock } from '@goethe/core/internal/basics'
+import { nextTurn } from '@goethe/core/internal/support'
 import { answerMsMax, discardMsMax, probePauseMsMax, quietMs } from '../limits.js'
 import { type Borrowed, type Row, namePattern } from './borrowed.js'
 import { endsStatement } from './failures.js'

@@ -3,7 +3,7 @@
  * gives it back or discards it. A failure says whether a statement was sent, from which retries.ts tells whether it may
  * have had an effect. activity.ts tells how it notices a silent connection.
  */
-import { systemClock } from '@goethe/core/engine'
+import { systemClock } from '@goethe/core/internal/basics'
 import { type Activity, activityOf } from './activity.js'
 import { Borrowed, type Query } from './borrowed.js'
 import { isOutOfConnections } from './failures.js'

@@ -1,5 +1,6 @@
 /** Events as `store` in events.sql takes them, and as `line_of` returns them. */
-import { type EventAttributes, LogEvent, originsOf, storedAttributes } from '@goethe/core/engine'
+import { type EventAttributes, LogEvent } from '@goethe/core/internal/api'
+import { originsOf, storedAttributes } from '@goethe/core/internal/format'
 import { textOfId } from './ids.js'
 
 /** Collects the payloads of a call, which travel beside its JSON as one value. */

@@ -3,7 +3,7 @@
  * error that another attempt cannot fix, and the table below lists them by SQLSTATE. Any other error counts as temporary,
  * so retries.ts repeats the call until its deadline.
  */
-import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/basics'
+import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/internal/basics'
 
 /** How long a caller should wait before it tries a call again that the log has given up. */
 const retryDelayMs = 1000

@@ -2,7 +2,7 @@
  * A session keeps each routine that it has compiled. The first connections of a pool have checked the schema and joined
  * the workers, and would keep that memory as long as the process runs. So the pool replaces them once, in a quiet moment.
  */
-import { systemClock } from '@goethe/core/engine'
+import { systemClock } from '@goethe/core/internal/basics'
 import type { Pool, PoolClient } from 'pg'
 import { keptConnections } from '../limits.js'
 

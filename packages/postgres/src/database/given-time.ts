@@ -1,5 +1,5 @@
 /** What a log with a clock of its own adds to each request; see `given_time` in log.sql. */
-import type { Clock } from '@goethe/core/engine'
+import type { Clock } from '@goethe/core/internal/basics'
 
 let lastReading = 0
 

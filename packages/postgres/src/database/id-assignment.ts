@@ -2,7 +2,7 @@
  * Has the database assign ids to the pending events, which have committed and are not in the log yet; see pending.sql. One
  * call runs at a time, and later callers share the next.
  */
-import { GoetheError, isGoetheError } from '@goethe/core/engine'
+import { GoetheError, isGoetheError } from '@goethe/core/internal/basics'
 import { isOutage } from './outage.js'
 
 export class IdAssignment {

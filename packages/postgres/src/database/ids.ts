@@ -1,4 +1,4 @@
-import { msOfTime } from '@goethe/core/engine'
+import { msOfTime } from '@goethe/core/internal/basics'
 
 /** The highest value of PostgreSQL's bigint. No id reaches it before the year 2262. */
 export const idMax: bigint = 2n ** 63n - 1n

@@ -2,7 +2,7 @@
  * Notices that the schema has another log than the one that this process has opened, as after somebody has dropped the
  * schema and created it again. Each change asks admission.sql to compare the ids, which costs no statement.
  */
-import { GoetheError } from '@goethe/core/engine'
+import { GoetheError } from '@goethe/core/internal/basics'
 
 export class LogIdentity {
   /** The id at the opening. */

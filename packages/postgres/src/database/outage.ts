@@ -1,4 +1,4 @@
-import { type GoetheError, isGoetheError } from '@goethe/core/engine'
+import { type GoetheError, isGoetheError } from '@goethe/core/internal/basics'
 
 /** True if a call has reached its deadline, so that a consumer tries it again. */
 export function isOutage(error: unknown): error is GoetheError {

@@ -5,7 +5,7 @@
  * A kept connection can die in silence, for example while the process is suspended. activity.ts would need seconds to
  * prove that. An idle connection has no statement to lose, so this pool tests it first, and replaces it if in doubt.
  */
-import { nextTurn } from '@goethe/core/engine'
+import { nextTurn } from '@goethe/core/internal/support'
 import type Driver from 'pg'
 import type { Pool, PoolClient } from 'pg'
 import { answerMsMax, idleConnectionMs, keepAliveMs, keptConnections } from '../limits.js'

@@ -5,7 +5,7 @@
  * The waits of a period add up. Frequent short bursts therefore get their connections, and keep them by using them.
  * Rare bursts get none. Whatever the running calls do, others wait for at most two steps in a period.
  */
-import { type Clock, elapsedMsOf } from '@goethe/core/engine'
+import { type Clock, elapsedMsOf } from '@goethe/core/internal/basics'
 import { growthStepMs, idleConnectionMs } from '../limits.js'
 
 export class PoolGrowth {

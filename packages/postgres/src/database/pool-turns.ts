@@ -13,7 +13,7 @@
  * A snapshot keeps its connection for long. So further ones let all other calls go first, once snapshots have half of the
  * pool, or the database has no room.
  */
-import { type Clock, systemClock } from '@goethe/core/engine'
+import { type Clock, systemClock } from '@goethe/core/internal/basics'
 import { keptConnections, shortLeaseMs, urgentWaitMs } from '../limits.js'
 import { PoolGrowth } from './pool-growth.js'
 import type { PoolCounts, PostgresPool } from './pool.js'

@@ -3,7 +3,7 @@
  * come. It remembers whether a write has reached the database without a response, because such a call must end with
  * GOETHE_OUTCOME_UNKNOWN. attempt.ts makes one attempt.
  */
-import { backoffMs } from '@goethe/core/engine'
+import { backoffMs } from '@goethe/core/internal/support'
 import { quietMs } from '../limits.js'
 import { type Attempt, type Failure, type Work, attempt } from './attempt.js'
 import {

@@ -1,4 +1,5 @@
-import { ArgumentError, describeValue } from '@goethe/core/engine'
+import { describeValue } from '@goethe/core/internal/arguments'
+import { ArgumentError } from '@goethe/core/internal/basics'
 
 /** The name goes into the bodies of functions, so it may have no character that ends a quotation. */
 const pattern = /^(?!pg_)[\w-]{1,63}$/

@@ -1,4 +1,4 @@
-import { type CheckedQuery, type CheckedTopics, itemsOf } from '@goethe/core/engine'
+import { type CheckedQuery, type CheckedTopics, itemsOf } from '@goethe/core/internal/arguments'
 import type { Search } from '../operations/fields.js'
 
 /** With `skipsCopies`, the search leaves out the events for which core's `isCopyWithin` is true. */

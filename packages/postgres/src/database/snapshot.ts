@@ -1,5 +1,5 @@
 /** A read-only transaction that keeps one connection, so that several statements see one moment. */
-import { GoetheError, closedError } from '@goethe/core/engine'
+import { GoetheError, closedError } from '@goethe/core/internal/basics'
 import { activityOf } from './activity.js'
 import type { Loan, Row } from './attempt.js'
 import { isRecoveryConflict, messageOf, refusalOf } from './failures.js'

@@ -1,5 +1,6 @@
 /** The waits of core in real time, because no clock of a test moves the database. */
-import { inTime, pause as pauseOn, systemClock } from '@goethe/core/basics'
+import { inTime, pause as pauseOn } from '@goethe/core/internal/api'
+import { systemClock } from '@goethe/core/internal/basics'
 
 const clock = systemClock()
 

@@ -1,5 +1,5 @@
 /** Turns the audit of a log in PostgreSQL into findings. */
-import { type Finding, bad, good, warning } from '@goethe/core/engine'
+import { type Finding, bad, good, warning } from '@goethe/core/internal/support'
 import { lateUpgradeAdvice, oldestUsableVersion } from '../database/versions.js'
 import type { LogAudit, MissingRight } from '../schema/audit-log.js'
 

@@ -1,5 +1,6 @@
 /** Judges the state of a log in PostgreSQL, for `goethe doctor` and the console. */
-import { type Finding, bad, formatDuration, good, warning } from '@goethe/core/engine'
+import { type Finding, bad, good, warning } from '@goethe/core/internal/support'
+import { formatDuration } from '@goethe/core/internal/text'
 import type { DatabaseState, LogState } from '../inspect-database.js'
 import { rightsFinding, schemaFinding, tableFindings } from './audit-findings.js'
 

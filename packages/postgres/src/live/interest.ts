@@ -1,4 +1,4 @@
-import type { CheckedQuery, CheckedTopics } from '@goethe/core/engine'
+import type { CheckedQuery, CheckedTopics } from '@goethe/core/internal/arguments'
 
 /** What a reader or a worker waits for. A poll looks at neither `match` nor `cursor`, so it may wake them in vain. */
 export interface Interest {

@@ -1,5 +1,6 @@
 /** What this process has written since the last poll began. It needs no statement to tell whom that concerns. */
-import { type AppendPart, isMatch, readsTopic } from '@goethe/core/engine'
+import type { AppendPart } from '@goethe/core/internal/append'
+import { isMatch, readsTopic } from '@goethe/core/internal/arguments'
 import type { Interest } from './interest.js'
 
 /** What one append has added to one topic. */

@@ -3,7 +3,8 @@
  * only while somebody waits. The process's own appends wake their readers without a poll. Its other writes, and the
  * notifications of other processes, start the next poll at once.
  */
-import { type GoetheError, closedError, isGoetheError, readsTopic } from '@goethe/core/engine'
+import { readsTopic } from '@goethe/core/internal/arguments'
+import { type GoetheError, closedError, isGoetheError } from '@goethe/core/internal/basics'
 import type { Database } from '../database/database.js'
 import { textOfId } from '../database/ids.js'
 import type { Lifecycle } from '../lifecycle.js'

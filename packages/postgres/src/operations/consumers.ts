@@ -1,5 +1,6 @@
 /** The operations of instances.sql, consume.sql, rest.sql, idle.sql and dead-letters.sql. */
-import type { CheckedLimitEach, TopicSelector } from '@goethe/core/engine'
+import type { TopicSelector } from '@goethe/core/internal/api'
+import type { CheckedLimitEach } from '@goethe/core/internal/consumer'
 import type { CursorName, Flag, Id, SeekTarget, Query } from './fields.js'
 
 export interface ConsumerOperations {

@@ -2,9 +2,9 @@
 import type {
   ConsumerDescription,
   CursorDescription,
-  FoundBacklog,
   TopicSelector,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/api'
+import type { FoundBacklog } from '@goethe/core/internal/consumer'
 import type { CursorName, Flag, Id, SeekTarget, Query } from './fields.js'
 
 export interface CursorOperations {

@@ -1,5 +1,5 @@
 /** The operations on the log as a whole. */
-import type { Durability } from '@goethe/core/engine'
+import type { Durability } from '@goethe/core/internal/api'
 import type { CursorName, Flag, Id, NoRequest } from './fields.js'
 
 export interface LogOperations {

@@ -1,5 +1,5 @@
 /** The operations of projections.sql. */
-import type { FailedEvent, ProjectionDescription } from '@goethe/core/engine'
+import type { FailedEvent, ProjectionDescription } from '@goethe/core/internal/api'
 import type { Id, Search } from './fields.js'
 
 export interface ReportOperations {

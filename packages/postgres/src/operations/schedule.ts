@@ -1,5 +1,6 @@
 /** The operations of scheduled.sql and due.sql. */
-import type { RunOutcome, WaitingName } from '@goethe/core/engine'
+import type { RunOutcome } from '@goethe/core/internal/api'
+import type { WaitingName } from '@goethe/core/internal/append'
 import type { Flag, NoRequest, Search } from './fields.js'
 
 export interface ScheduleOperations {

@@ -1,5 +1,5 @@
 /** The routines that `Database.ask` and `Database.change` cannot call, because they have a statement of their own. */
-import type { LogFeature } from '@goethe/core/engine'
+import type { LogFeature } from '@goethe/core/internal/format'
 import type { Flag, Id } from './fields.js'
 import type { SpanRow } from './reads.js'
 

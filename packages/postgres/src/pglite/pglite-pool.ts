@@ -5,7 +5,9 @@
  * transaction mode: each statement waits until no transaction is open, and a BEGIN takes PGlite's own lock until the
  * transaction ends. Several pools on one database therefore need not know each other.
  */
-import { ArgumentError, GoetheError, nextTurn, pause, systemClock } from '@goethe/core/basics'
+import { pause } from '@goethe/core/internal/api'
+import { ArgumentError, GoetheError, systemClock } from '@goethe/core/internal/basics'
+import { nextTurn } from '@goethe/core/internal/support'
 import {
   type PGliteStatements,
   type Statement,

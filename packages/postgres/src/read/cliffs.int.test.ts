@@ -1,5 +1,6 @@
 /** Reads have no cliffs: one that asks for half as much again never touches four times as many pages. */
-import { type EventQuery, type ReadTopics, checkQuery, checkReadTopics } from '@goethe/core/engine'
+import type { EventQuery, ReadTopics } from '@goethe/core/internal/api'
+import { checkQuery, checkReadTopics } from '@goethe/core/internal/arguments'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'

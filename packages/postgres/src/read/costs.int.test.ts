@@ -1,4 +1,5 @@
-import { type EventQuery, type ReadTopics, checkQuery, checkReadTopics } from '@goethe/core/engine'
+import type { EventQuery, ReadTopics } from '@goethe/core/internal/api'
+import { checkQuery, checkReadTopics } from '@goethe/core/internal/arguments'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'

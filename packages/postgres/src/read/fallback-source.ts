@@ -1,5 +1,5 @@
 /** Supplies a period by ids, or from another source if its first page finds events out of order in its topics. */
-import type { AnyRange, RangeSource } from '@goethe/core/engine'
+import type { AnyRange, RangeSource } from '@goethe/core/internal/read'
 import type { PageSource } from './page-source.js'
 
 export class FallbackSource implements RangeSource<AnyRange> {

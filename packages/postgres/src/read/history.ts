@@ -1,21 +1,17 @@
 /** Returns the log's point, and compares it with earlier ones. history.sql explains spans. */
+import type { HistoryOptions, HistoryResult } from '@goethe/core/internal/api'
+import { type Point, checkHistory, pointOfText, textOfPoint } from '@goethe/core/internal/arguments'
+import type { Span } from '@goethe/core/internal/format'
 import {
-  type HistoryOptions,
-  type HistoryResult,
   type Lineage,
-  type Point,
-  type Span,
   beforeEdits,
-  checkHistory,
   endPoint,
   eventPoint,
   includes,
   kindOfRetentions,
-  pointOfText,
   textOfCompleteness,
-  textOfPoint,
   trimmedMark,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/history'
 import type { Database } from '../database/database.js'
 import { searchOf } from '../database/search.js'
 import type { HistoryAnswer, LastRemovals, SpanRow } from '../operations/reads.js'

@@ -7,21 +7,17 @@
  *
  * A period begins as a read by ids. If its first page finds events out of order in its topics, it goes by their times.
  */
+import { type AbortSignalLike, type LogEvent, onAbort } from '@goethe/core/internal/api'
+import type { CheckedQuery, CheckedTopics } from '@goethe/core/internal/arguments'
+import { abortedError, isGoetheError } from '@goethe/core/internal/basics'
 import {
-  type AbortSignalLike,
-  type CheckedQuery,
-  type CheckedTopics,
-  type LogEvent,
-  type Places,
   type RangeSource,
   EventList,
   LiveEnd,
   TrimmedSpans,
-  abortedError,
-  isGoetheError,
   missedByRead,
-  onAbort,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/read'
+import type { Places } from '@goethe/core/internal/time'
 import type { LogContext } from '../context.js'
 import { idMax } from '../database/ids.js'
 import { pageEventsMax } from '../limits.js'

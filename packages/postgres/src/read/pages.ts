@@ -4,15 +4,11 @@
  *
  * A read by time has a period: a range of sort keys, each made of a millisecond and an id.
  */
-import {
-  type Clock,
-  type LogEvent,
-  type Places,
-  type TrimmedSpan,
-  higher,
-  isGoetheError,
-  nextTurn,
-} from '@goethe/core/engine'
+import type { LogEvent } from '@goethe/core/internal/api'
+import { type Clock, isGoetheError } from '@goethe/core/internal/basics'
+import type { TrimmedSpan } from '@goethe/core/internal/read'
+import { nextTurn } from '@goethe/core/internal/support'
+import { type Places, higher } from '@goethe/core/internal/time'
 import type { Row } from '../database/attempt.js'
 import type { Database } from '../database/database.js'
 import { eventsOf } from '../database/event-rows.js'

@@ -1,4 +1,4 @@
-import type { AppendEntry, LogEvent, ReadTopics } from '@goethe/core/engine'
+import type { AppendEntry, LogEvent, ReadTopics } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
 import { faultyPool } from '../../tests-support/faulty-pool.js'

@@ -2,7 +2,7 @@
  * Tells a live read with an end time whether it can end. The log's reach is its last visible id, and a time before which no
  * further event can arrive.
  */
-import type { LogReach } from '@goethe/core/engine'
+import type { LogReach } from '@goethe/core/internal/read'
 import type { Database } from '../database/database.js'
 
 /**

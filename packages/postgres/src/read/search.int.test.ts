@@ -1,10 +1,5 @@
-import {
-  type HistogramBucket,
-  type LogEvent,
-  type ReadTopics,
-  checkQuery,
-  checkReadTopics,
-} from '@goethe/core/engine'
+import type { HistogramBucket, LogEvent, ReadTopics } from '@goethe/core/internal/api'
+import { checkQuery, checkReadTopics } from '@goethe/core/internal/arguments'
 import { describe, expect, test } from 'vitest'
 import type { Random } from '../../../core/tests-support/random.js'
 import { assertForSeeds, randomTimeout } from '../../../core/tests-support/seeds.js'

@@ -1,5 +1,5 @@
 /** Spans of the history, as `describe_span` in history.sql returns them and as an import stores them. */
-import type { Span } from '@goethe/core/engine'
+import type { Span } from '@goethe/core/internal/format'
 import type { SpanRow } from '../operations/reads.js'
 
 export function spanOfRow({ afterId, firstId, loss, ...rest }: SpanRow): Span {

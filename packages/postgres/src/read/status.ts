@@ -1,4 +1,4 @@
-import { type Durability, withJson } from '@goethe/core/engine'
+import { type Durability, withJson } from '@goethe/core/internal/api'
 import type { LogContext } from '../context.js'
 
 export interface PostgresLogStatus {

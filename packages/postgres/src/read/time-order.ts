@@ -2,15 +2,15 @@
  * How far a read has come in the order of time. Only a read of topics with events out of order needs that. It keeps the
  * range of sort keys that is left, each of which is made of an event's millisecond and its id.
  */
+import type { LogEvent } from '@goethe/core/internal/api'
 import {
-  type LogEvent,
   type Place,
   type Places,
   aheadNsMax,
   firstIdAt,
   higher,
   placeOf,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/time'
 import type { PageRequest } from './pages.js'
 
 export class TimeOrder {

@@ -1,4 +1,4 @@
-import type { NewEvent } from '@goethe/core/engine'
+import type { NewEvent } from '@goethe/core/internal/api'
 import { describe, expect, test } from 'vitest'
 import { problemsOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'

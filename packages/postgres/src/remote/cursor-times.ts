@@ -2,7 +2,7 @@
  * PostgreSQL has no clock that only runs forward. If somebody sets its clock back, a cursor loses the time since its last
  * call, and its retries come late. So a server tells each step how much time it has seen pass.
  */
-import { type Clock, elapsedMsOf } from '@goethe/core/engine'
+import { type Clock, elapsedMsOf } from '@goethe/core/internal/basics'
 
 const teamsMax = 10_000
 

@@ -1,5 +1,7 @@
 /** Turns what a remote program does with its deliveries into the actions of `remote_settlements` in remote-steps.sql. */
-import { LogEvent, type SettlingAction, isRedacted } from '@goethe/core/engine'
+import { LogEvent } from '@goethe/core/internal/api'
+import type { SettlingAction } from '@goethe/core/internal/consumer'
+import { isRedacted } from '@goethe/core/internal/format'
 import type { ConsumerContext } from '../consumer/consumer-context.js'
 import { type Settlement, rowOfSettlement, settlementOf, withRedacted } from '../consumer/leases.js'
 import type { ActionRow, Held } from '../operations/remote.js'

@@ -1,4 +1,4 @@
-import type { ConsumerOptions } from '@goethe/core/engine'
+import type { ConsumerOptions } from '@goethe/core/internal/api'
 import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { checkQueues } from '../../tests-support/queue-invariants.js'

@@ -1,5 +1,5 @@
 /** Finds and begins the workers whose programs use servers; see remote-workers.sql. */
-import { type AbortSignalLike, onAbort } from '@goethe/core/engine'
+import { type AbortSignalLike, onAbort } from '@goethe/core/internal/api'
 import type { Consumers } from '../consumer/consumers.js'
 import { Stop } from '../consumer/wake-ups.js'
 import { join } from '../consumer/join.js'

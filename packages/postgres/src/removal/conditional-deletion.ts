@@ -1,14 +1,13 @@
 /** Takes the steps of a deletion with conditions, up to the one that removes the topic. deletion.sql explains them. */
+import { type GoetheError, topicNotFoundError } from '@goethe/core/internal/basics'
+import { letterTopicOf } from '@goethe/core/internal/consumer'
 import {
   type DeleteConditions,
-  type GoetheError,
   hasOpenReplays,
   hasOtherLastEvent,
   hasScheduledEvents,
   isHeldTopic,
-  letterTopicOf,
-  topicNotFoundError,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/removal'
 import type { Database } from '../database/database.js'
 import type { DeletionConflict, ErasureState } from '../operations/removals.js'
 

@@ -1,12 +1,12 @@
 /** Redacts the expired events that no trim can reach. expiry.sql explains how processes share that work. */
+import type { BasicLogApi } from '@goethe/core/internal/api'
+import type { Redactor } from '@goethe/core/internal/format'
+import { literally } from '@goethe/core/internal/read'
 import {
-  type BasicLogApi,
   type ExpiringTopic,
-  type Redactor,
   type RetentionTime,
-  literally,
   redactExpired,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/removal'
 import type { LogContext } from '../context.js'
 import { textOfId } from '../database/ids.js'
 import type { AnswerOf } from '../operations/index.js'

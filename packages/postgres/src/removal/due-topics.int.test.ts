@@ -1,4 +1,4 @@
-import type { Retention } from '@goethe/core/engine'
+import type { Retention } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
 import { pagesVisited, requireCounters } from '../../tests-support/pages-visited.js'

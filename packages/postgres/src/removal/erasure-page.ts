@@ -1,5 +1,6 @@
 /** Finds the events whose content an erasure must replace. */
-import { LogEvent, type Redactor, storedAttributes } from '@goethe/core/engine'
+import { LogEvent } from '@goethe/core/internal/api'
+import { type Redactor, storedAttributes } from '@goethe/core/internal/format'
 import type { Database } from '../database/database.js'
 import type { Id, Search } from '../operations/fields.js'
 import type { ErasureTask, RedactedEvent } from '../operations/removals.js'

@@ -3,23 +3,22 @@
  * the database stores the progress, so any process can continue. erasure.sql explains the stages. A walk is the search for
  * the events to redact, with the function that computes their redacted form.
  */
+import type { RedactOptions, TopicSelector } from '@goethe/core/internal/api'
 import {
   type CheckedRedaction,
-  type RedactOptions,
   type RedactedPeriod,
-  type RedactedTags,
-  type TopicSelector,
-  beginOfTime,
   checkRedact,
   checkSelector,
-  endOfTime,
-  nanoseconds,
-  placeOfTime,
-  redactorOfLetters,
-  redactorOfMatches,
   wholeLog,
   withLetters,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/arguments'
+import { nanoseconds } from '@goethe/core/internal/basics'
+import {
+  type RedactedTags,
+  redactorOfLetters,
+  redactorOfMatches,
+} from '@goethe/core/internal/removal'
+import { beginOfTime, endOfTime, placeOfTime } from '@goethe/core/internal/time'
 import type { Database } from '../database/database.js'
 import { idMax } from '../database/ids.js'
 import { searchOf } from '../database/search.js'

@@ -1,4 +1,4 @@
-import { silenceWarnings } from '@goethe/core/engine'
+import { silenceWarnings } from '@goethe/core/internal/warnings'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { printedBy } from '../../../core/conformance/printed-warnings.js'

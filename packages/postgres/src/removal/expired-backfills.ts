@@ -1,5 +1,6 @@
 /** Names the topics that lose events earlier after an upgrade; see core's file of this name. */
-import { type BasicLogApi, agingTopic, warnOfBackfill } from '@goethe/core/engine'
+import type { BasicLogApi } from '@goethe/core/internal/api'
+import { agingTopic, warnOfBackfill } from '@goethe/core/internal/removal'
 import type { LogContext } from '../context.js'
 
 const agingTopicsSql = `

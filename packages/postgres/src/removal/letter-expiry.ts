@@ -1,5 +1,6 @@
 /** Removes default dead letters after a run of retention, and after the deletion of their topic; see letter-expiry.sql. */
-import { boundedHoldMs, letterTopicOf } from '@goethe/core/engine'
+import { boundedHoldMs } from '@goethe/core/internal/basics'
+import { letterTopicOf } from '@goethe/core/internal/consumer'
 import type { LogContext } from '../context.js'
 import { textOfId } from '../database/ids.js'
 import type { AnswerOf } from '../operations/index.js'

@@ -1,12 +1,9 @@
 /** Finds where a trim or a retention would end; see trim-preview.sql. */
-import {
-  type RemovalPlan,
-  type Retention,
-  type RetentionTime,
-  letterTopicOf,
-  nearestTime,
-  topicNotFoundError,
-} from '@goethe/core/engine'
+import type { Retention } from '@goethe/core/internal/api'
+import { nearestTime } from '@goethe/core/internal/arguments'
+import { topicNotFoundError } from '@goethe/core/internal/basics'
+import { letterTopicOf } from '@goethe/core/internal/consumer'
+import type { RemovalPlan, RetentionTime } from '@goethe/core/internal/removal'
 import type { Database } from '../database/database.js'
 import { textOfId } from '../database/ids.js'
 import { type TrimBounds, letterBoundsOf, retentionBoundsOf, trimRequestOf } from './trim.js'

@@ -6,13 +6,9 @@
  * clock with the time that it has seen pass. Core's `RetentionTime` judges the difference, and this file loads and stores
  * its state.
  */
-import {
-  RetentionTime,
-  type StoredRetentionTime,
-  clockStepMsMax,
-  elapsedMsOf,
-  isSameDay,
-} from '@goethe/core/engine'
+import { clockStepMsMax, elapsedMsOf } from '@goethe/core/internal/basics'
+import type { StoredRetentionTime } from '@goethe/core/internal/format'
+import { RetentionTime, isSameDay } from '@goethe/core/internal/removal'
 import type { LogContext } from '../context.js'
 import type { ClockReading, ClockState } from '../operations/removals.js'
 

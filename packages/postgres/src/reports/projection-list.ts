@@ -2,12 +2,10 @@
 import {
   type ProjectionDescription,
   type ProjectionError,
-  byNameAndTopics,
-  countedEventsMax,
-  dateOf,
-  listedLagStepsMax,
   withJson,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/api'
+import { countedEventsMax, dateOf, listedLagStepsMax } from '@goethe/core/internal/basics'
+import { byNameAndTopics } from '@goethe/core/internal/reports'
 import type { Database } from '../database/database.js'
 import type { ListedError, ListedProjection } from '../operations/reports.js'
 

@@ -1,21 +1,23 @@
 /** Stores what projections report; see projections.sql. */
 import {
-  type CheckedReport,
-  type CheckedTopics,
   type ProjectionReport,
   type ReadTopics,
   type ReportOptions,
-  ReportTurns,
+  unlessAborted,
+} from '@goethe/core/internal/api'
+import {
+  type CheckedReport,
+  type CheckedTopics,
   checkInstance,
   checkReport,
+} from '@goethe/core/internal/arguments'
+import { lowerVersionMs, projectionSilenceMs, projectionsMax } from '@goethe/core/internal/basics'
+import {
+  ReportTurns,
   goneMessage,
   listedTopics,
-  lowerVersionMs,
-  projectionSilenceMs,
-  projectionsMax,
   tooManyProjections,
-  unlessAborted,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/reports'
 import type { LogContext } from '../context.js'
 import { textOfId } from '../database/ids.js'
 import { searchOf } from '../database/search.js'

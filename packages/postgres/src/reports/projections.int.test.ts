@@ -1,5 +1,5 @@
 import type { EventLogApi } from '@goethe/core'
-import { projectionsMax } from '@goethe/core/engine'
+import { projectionsMax } from '@goethe/core/internal/basics'
 import { describe, expect, test, vi } from 'vitest'
 import { Projection, postgresStore } from '../../../projections/src/index.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'

@@ -1,16 +1,14 @@
 /** Turns what an append schedules and unschedules into the `changes` of `change_waiting` in scheduled.sql. */
 import {
   type AppendPart,
-  Calendar,
   type CheckedSchedule,
   type ScheduleChanges,
   checkConflict,
-  checkRecurring,
-  nanoseconds,
-  scheduleTimeMsMax,
-  waitingName,
-  textOfCondition,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/append'
+import { waitingName } from '@goethe/core/internal/arguments'
+import { nanoseconds, scheduleTimeMsMax } from '@goethe/core/internal/basics'
+import { textOfCondition } from '@goethe/core/internal/format'
+import { Calendar, checkRecurring } from '@goethe/core/internal/schedule'
 import { type Payloads, rowOf } from '../database/event-rows.js'
 import { textOfId } from '../database/ids.js'
 import { searchOf } from '../database/search.js'

@@ -3,7 +3,7 @@
  * at no cost. Without those, it asks the database now and then, which is called a look. A run appends the events that are
  * due at its start; see due-steps.ts. Its timers do not keep the process alive.
  */
-import { elapsedMsOf, isGoetheError } from '@goethe/core/engine'
+import { elapsedMsOf, isGoetheError } from '@goethe/core/internal/basics'
 import { reportFailure } from '../background-failures.js'
 import type { LogContext } from '../context.js'
 import { dueFirstLookMs, dueLookMsMax } from '../limits.js'

@@ -1,5 +1,6 @@
 /** Appends the events that are due, in the steps of due.sql. */
-import { type GoetheError, SetbackWatch } from '@goethe/core/engine'
+import type { GoetheError } from '@goethe/core/internal/basics'
+import { SetbackWatch } from '@goethe/core/internal/schedule'
 import { type LogContext, channelOf } from '../context.js'
 import { callBytesMax, dueEventsMax } from '../limits.js'
 import type { DueStep, Plan, Plans } from '../operations/schedule.js'

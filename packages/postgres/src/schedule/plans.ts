@@ -1,5 +1,6 @@
 /** Computes what due.sql needs to append an occurrence of a recurring event. */
-import { type Recurrence, timesOfOccurrence } from '@goethe/core/engine'
+import type { Recurrence } from '@goethe/core/internal/api'
+import { timesOfOccurrence } from '@goethe/core/internal/schedule'
 import type { Plan, Occurrence } from '../operations/schedule.js'
 import { calendar } from './changes.js'
 

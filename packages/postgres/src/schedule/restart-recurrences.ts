@@ -1,10 +1,7 @@
 /** Brings back the recurring events that a wrong clock has put far ahead. */
-import {
-  type Recurrence,
-  type Setback,
-  timeAfterSetback,
-  waitingPageBytesMax,
-} from '@goethe/core/engine'
+import type { Recurrence } from '@goethe/core/internal/api'
+import { waitingPageBytesMax } from '@goethe/core/internal/basics'
+import { type Setback, timeAfterSetback } from '@goethe/core/internal/schedule'
 import type { Database } from '../database/database.js'
 import { dueEventsMax } from '../limits.js'
 import type { Move, Occurrence } from '../operations/schedule.js'

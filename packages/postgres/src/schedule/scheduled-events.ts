@@ -5,17 +5,17 @@ import {
   type RunOutcome,
   type ScheduledOptions,
   type TopicSelector,
-  type WaitingContent,
   WaitingEvent,
-  checkRunScheduled,
-  checkScheduled,
+} from '@goethe/core/internal/api'
+import {
   checkSelector,
   positionOf,
   timeOfPosition,
   waitingName,
-  waitingPageBytesMax,
-  conditionOfText,
-} from '@goethe/core/engine'
+} from '@goethe/core/internal/arguments'
+import { waitingPageBytesMax } from '@goethe/core/internal/basics'
+import { type WaitingContent, conditionOfText } from '@goethe/core/internal/format'
+import { checkRunScheduled, checkScheduled } from '@goethe/core/internal/schedule'
 import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
 import type { AnswerOf } from '../operations/index.js'

@@ -1,4 +1,4 @@
-import { decide } from '@goethe/core/engine'
+import { decide } from '@goethe/core/internal/decide'
 import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { firstSchemaSql } from '../../tests-support/released-schema.js'

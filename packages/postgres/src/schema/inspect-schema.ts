@@ -1,5 +1,5 @@
 /** Finds out what a schema holds, and whether this release can use it. It changes nothing. */
-import { GoetheError } from '@goethe/core/engine'
+import { GoetheError } from '@goethe/core/internal/basics'
 import type { Query } from '../database/attempt.js'
 import { foreignDriver } from '../database/failures.js'
 import { schemaVersion, upgradeAdvice } from '../database/versions.js'

@@ -1,5 +1,5 @@
 /** Row-level security hides rows without an error. A log that misses some would store an event twice, or stall. */
-import { GoetheError } from '@goethe/core/engine'
+import { GoetheError } from '@goethe/core/internal/basics'
 import { relationsSql } from './relations.js'
 
 /**

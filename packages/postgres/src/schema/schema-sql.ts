@@ -1,5 +1,5 @@
 /** Puts together the script that creates or upgrades a log. sql/upgrade/script.sql is its frame. */
-import { checkOptions } from '@goethe/core/engine'
+import { checkOptions } from '@goethe/core/internal/arguments'
 import lock from '../../sql/upgrade/lock.sql'
 import rights from '../../sql/upgrade/rights.sql'
 import script from '../../sql/upgrade/script.sql'

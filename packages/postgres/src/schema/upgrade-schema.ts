@@ -1,4 +1,4 @@
-import { checkOptions } from '@goethe/core/engine'
+import { checkOptions } from '@goethe/core/internal/arguments'
 import { attemptInTurn } from '../database/attempt.js'
 import { refusalOf, unreachableError } from '../database/failures.js'
 import { type PostgresSource, openPool } from '../database/pool.js'

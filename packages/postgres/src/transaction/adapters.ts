@@ -1,5 +1,5 @@
 /** Runs a statement in the application's transaction, through the public API of whichever library has begun it. */
-import { ArgumentError } from '@goethe/core/engine'
+import { ArgumentError } from '@goethe/core/internal/basics'
 
 /**
  * An open transaction in the log's database: a client of `pg` after BEGIN, or the transaction of Kysely, Knex or

@@ -1,5 +1,5 @@
 /** Names the locks that an append must take to commit side by side; see side-by-side.sql. */
-import type { AppendPart } from '@goethe/core/engine'
+import type { AppendPart } from '@goethe/core/internal/append'
 import type { CheckedAppend } from '../append/append-check.js'
 import { lockIdsOfSearch, tagLockId, textOfLockIds, topicLockId } from '../database/lock-ids.js'
 import { searchOf } from '../database/search.js'

@@ -5,13 +5,9 @@
  *
  * A part is what one append adds to one topic, with its conditions. An `appendAll` has several parts.
  */
-import {
-  type AppendPart,
-  GoetheError,
-  type Receipt,
-  givenTimesOf,
-  isGoetheError,
-} from '@goethe/core/engine'
+import type { Receipt } from '@goethe/core/internal/api'
+import { type AppendPart, givenTimesOf } from '@goethe/core/internal/append'
+import { GoetheError, isGoetheError } from '@goethe/core/internal/basics'
 import { type Outcome, resultOf } from '../append/outcomes.js'
 import { refusalOf, sqlStateOf } from '../database/failures.js'
 

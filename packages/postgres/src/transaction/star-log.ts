@@ -1,5 +1,6 @@
 /** Looks up the names with a '*' within a transaction, because the log's pool may have no free connection. */
-import { type StarLog, topicNotFoundError, waitingPageBytesMax } from '@goethe/core/engine'
+import { topicNotFoundError, waitingPageBytesMax } from '@goethe/core/internal/basics'
+import type { StarLog } from '@goethe/core/internal/read'
 
 /** `ask` calls an operation of the log in the transaction. */
 export function starLogOf(

@@ -1,4 +1,5 @@
-import { ArgumentError, checkOptions } from '@goethe/core/engine'
+import { checkOptions } from '@goethe/core/internal/arguments'
+import { ArgumentError } from '@goethe/core/internal/basics'
 
 /** The options of `log.within`. */
 export interface WithinOptions {

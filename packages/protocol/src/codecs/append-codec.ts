@@ -5,7 +5,9 @@
  * store it without that feature.
  */
 import { type Expectation, GoetheError, type ProducerSequence } from '@goethe/core'
-import { type AppendPart, type EventAttributes, type GivenKey, mapped } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import type { AppendPart, GivenKey } from '@goethe/core/internal/append'
+import { mapped } from '@goethe/core/internal/support'
 import {
   type SentConflict,
   conflictSize,

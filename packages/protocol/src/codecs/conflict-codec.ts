@@ -1,11 +1,8 @@
 /** Hand-written codec for the condition `unless` of an append. */
 import type { ConflictingEvents, EventQueryItem, ReadTopics, TopicSelector } from '@goethe/core'
-import {
-  type CheckedConflict,
-  isTopicList,
-  needsAllKey,
-  topicsArgument,
-} from '@goethe/core/internal'
+import { needsAllKey } from '@goethe/core/internal/api'
+import type { CheckedConflict } from '@goethe/core/internal/append'
+import { isTopicList, topicsArgument } from '@goethe/core/internal/arguments'
 import type { MessageReader } from '../fields/message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize } from '../fields/message-writer.js'
 import { itemFromMessage, itemsOfQuery } from '../convert/event-query.js'

@@ -4,7 +4,8 @@
  * delivery by its number on the stream. `fields` has the protobuf tags of consume.proto.
  */
 import type { GoetheError } from '@goethe/core'
-import { type EventAttributes, carriedMs, withTime } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import { carriedMs, withTime } from '@goethe/core/internal/format'
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import { ReadAttributes, attributesSize, writeAttributes } from '../fields/attribute-fields.js'

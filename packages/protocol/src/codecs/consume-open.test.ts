@@ -1,6 +1,6 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import type { ConsumerOptions } from '@goethe/core'
-import { checkConsumerOptions } from '@goethe/core/internal'
+import { checkConsumerOptions } from '@goethe/core/internal/consumer'
 import { expect, it } from 'vitest'
 import type { ConsumeReport } from './consume-codec.js'
 import {

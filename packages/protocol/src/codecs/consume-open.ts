@@ -1,7 +1,8 @@
 /** Converts the options of a consumer to the fields of ConsumeOpen and back, by the table in `consumer-options.ts`. */
 import { type DescMessage, type MessageInitShape, ScalarType, create } from '@bufbuild/protobuf'
 import type { ConsumerOptions, GoetheError, Position } from '@goethe/core'
-import { checkQuery, withServerDefaults } from '@goethe/core/internal'
+import { checkQuery } from '@goethe/core/internal/arguments'
+import { withServerDefaults } from '@goethe/core/internal/consumer'
 import type { ConsumeReport } from './consume-codec.js'
 import {
   type OptionName,

@@ -1,5 +1,5 @@
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
-import { checkAppend } from '@goethe/core/internal'
+import { checkAppend } from '@goethe/core/internal/append'
 import { expect, it } from 'vitest'
 import { appendToSend, decodeAppend, encodeAppend } from './append-codec.js'
 import { AppendRequestSchema } from '../gen/goethe/v1/append_pb.js'

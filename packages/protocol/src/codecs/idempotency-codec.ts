@@ -1,5 +1,5 @@
 /** Hand-written codec for the message Idempotency. It carries the topic, so a server cannot skip the key and still append. */
-import type { AppendPart } from '@goethe/core/internal'
+import type { AppendPart } from '@goethe/core/internal/append'
 import type { MessageReader } from '../fields/message-reader.js'
 import { type MessageWriter, textFieldSize } from '../fields/message-writer.js'
 

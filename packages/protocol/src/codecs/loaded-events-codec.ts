@@ -4,7 +4,8 @@
  * would take longer than finding them. So they go into one new block, and their ids and sequences into lists.
  */
 import { LogEvent } from '@goethe/core'
-import { Block, BlockError, encodeEvents, mapped } from '@goethe/core/internal'
+import { Block, BlockError, encodeEvents } from '@goethe/core/internal/format'
+import { mapped } from '@goethe/core/internal/support'
 import { MessageReader } from '../fields/message-reader.js'
 import {
   type MessageWriter,

@@ -1,5 +1,7 @@
 /** Hand-written codec for the events of an append that have more than a payload. */
-import { type EventAttributes, type GivenKey, msOfTime } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import type { GivenKey } from '@goethe/core/internal/append'
+import { msOfTime } from '@goethe/core/internal/basics'
 import { ReadAttributes, attributesSize, writeAttributes } from '../fields/attribute-fields.js'
 import type { MessageReader } from '../fields/message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize } from '../fields/message-writer.js'

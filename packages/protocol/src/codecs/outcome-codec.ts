@@ -1,6 +1,6 @@
 /** Hand-written codec for the responses of Append and AppendStream: one for each append. */
 import { type Durability, GoetheError, type Receipt } from '@goethe/core'
-import { mapped } from '@goethe/core/internal'
+import { mapped } from '@goethe/core/internal/support'
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import { errorFromMessage, errorToMessage } from '../errors/error-details.js'
 import { ErrorSchema } from '../gen/goethe/v1/error_pb.js'

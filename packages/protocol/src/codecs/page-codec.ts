@@ -4,7 +4,7 @@
  */
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import type { LogEvent } from '@goethe/core'
-import { mapped } from '@goethe/core/internal'
+import { mapped } from '@goethe/core/internal/support'
 import { type Error as ErrorMessage, ErrorSchema } from '../gen/goethe/v1/error_pb.js'
 import { decodeLoadedEvents, loadedEventsOf } from './loaded-events-codec.js'
 import { MessageReader } from '../fields/message-reader.js'

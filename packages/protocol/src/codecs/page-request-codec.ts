@@ -5,7 +5,7 @@
  * codec.
  */
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
-import { mapped } from '@goethe/core/internal'
+import { mapped } from '@goethe/core/internal/support'
 import {
   type PageRequest,
   type Position,

@@ -1,4 +1,4 @@
-import { Block, BlockError, BlockRange } from '@goethe/core/internal'
+import { Block, BlockError, BlockRange } from '@goethe/core/internal/format'
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

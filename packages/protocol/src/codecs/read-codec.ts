@@ -2,7 +2,7 @@
  * Hand-written codec for the responses of Read. They carry blocks unchanged, which are the stored groups of consecutive
  * events of one topic, each with the range of its events that belongs to the read.
  */
-import { Block, BlockError, BlockRange } from '@goethe/core/internal'
+import { Block, BlockError, BlockRange } from '@goethe/core/internal/format'
 import { MessageReader } from '../fields/message-reader.js'
 import {
   MessageWriter,

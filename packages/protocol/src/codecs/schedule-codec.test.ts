@@ -1,5 +1,5 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
-import { checkAppend } from '@goethe/core/internal'
+import { checkAppend } from '@goethe/core/internal/append'
 import { expect, it } from 'vitest'
 import { cutsOf, expectDecision } from '../../tests-support/damage.js'
 import { appendToSend, decodeAppend, encodeAppend } from './append-codec.js'

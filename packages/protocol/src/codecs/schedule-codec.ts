@@ -1,6 +1,6 @@
 /** Hand-written codec for what an append schedules and unschedules. */
 import { GoetheError, type Recurrence } from '@goethe/core'
-import type { CheckedSchedule, ScheduleChanges, WaitingName } from '@goethe/core/internal'
+import type { CheckedSchedule, ScheduleChanges, WaitingName } from '@goethe/core/internal/append'
 import { type SentConflict, conflictSize, readConflict, writeConflict } from './conflict-codec.js'
 import type { MessageReader } from '../fields/message-reader.js'
 import {

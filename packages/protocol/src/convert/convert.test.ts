@@ -6,7 +6,7 @@ import {
   type TopicDescription,
   type VerifyStep,
 } from '@goethe/core'
-import { dateOf } from '@goethe/core/internal'
+import { dateOf } from '@goethe/core/internal/basics'
 import {
   type DescMessage,
   type MessageShape,

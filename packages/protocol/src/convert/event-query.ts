@@ -1,6 +1,7 @@
 /** Converts queries between their checked form, the API and messages. */
 import type { EventQueryItem } from '@goethe/core'
-import { type CheckedQuery, mapped } from '@goethe/core/internal'
+import type { CheckedQuery } from '@goethe/core/internal/arguments'
+import { mapped } from '@goethe/core/internal/support'
 import type { QueryItem } from '../gen/goethe/v1/read_pb.js'
 
 /** Returns the items of a query as the API takes them; undefined if all events match. */

@@ -1,6 +1,6 @@
 /** Converts single events. */
 import { LogEvent } from '@goethe/core'
-import { carriedMs, withTime } from '@goethe/core/internal'
+import { carriedMs, withTime } from '@goethe/core/internal/format'
 import { attributesOf } from '../fields/attribute-fields.js'
 import type { Event as EventMessage } from '../gen/goethe/v1/read_pb.js'
 import { msOfTimeFields, timeFieldsOf } from '../fields/time-fields.js'

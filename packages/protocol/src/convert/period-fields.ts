@@ -5,15 +5,14 @@
  * the client knows those fields.
  */
 import type { ReadOptions } from '@goethe/core'
+import { dateOf, nanoseconds } from '@goethe/core/internal/basics'
 import {
   type ExactPeriod,
   type OrderedReadOptions,
-  dateOf,
   eventBehind,
   logOrderKey,
-  nanoseconds,
   startBehind,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/read'
 import { idOf, positionInputFromMessage, positionToMessage } from './positions.js'
 import type { ReadRequest } from '../gen/goethe/v1/read_pb.js'
 import { earlyMsOf, timeOfFields } from '../fields/time-fields.js'

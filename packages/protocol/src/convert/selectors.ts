@@ -1,6 +1,6 @@
 /** Converts the topics that a call selects. */
 import { ArgumentError, type ReadTopics, type TopicSelector } from '@goethe/core'
-import { isTopicList } from '@goethe/core/internal'
+import { isTopicList } from '@goethe/core/internal/arguments'
 import type { Selector as SelectorMessage } from '../gen/goethe/v1/read_pb.js'
 
 export function selectorToMessage(selector: ReadTopics): SelectorMessage {

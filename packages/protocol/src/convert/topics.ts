@@ -1,7 +1,8 @@
 /** Converts the descriptions of topics, their retention, histograms and trims. */
 import { create } from '@bufbuild/protobuf'
 import type { EventPlace, HistogramBucket, Retention, TopicDescription } from '@goethe/core'
-import { type SentTrimResult, dateOf, msOfTime } from '@goethe/core/internal'
+import { dateOf, msOfTime } from '@goethe/core/internal/basics'
+import type { SentTrimResult } from '@goethe/core/internal/removal'
 import {
   type DescribeTopicResponse,
   DescribeTopicResponseSchema,

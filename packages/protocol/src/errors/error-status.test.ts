@@ -1,5 +1,5 @@
 import type { GoetheErrorCode } from '@goethe/core'
-import { errorCodes } from '@goethe/core/internal'
+import { errorCodes } from '@goethe/core/internal/basics'
 import { describe, expect, it } from 'vitest'
 import { grpcStatus, grpcStatusOf, httpStatusOf, mayBeDone } from './error-status.js'
 

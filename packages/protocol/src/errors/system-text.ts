@@ -3,7 +3,7 @@
  * the server and belong only in its log; callers get the rest of the sentence.
  */
 import { ArgumentError, GoetheError, type GoetheErrorCode } from '@goethe/core'
-import { isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
 import { withoutPaths } from './without-paths.js'
 
 /** Errors whose system messages and paths callers do not get. The server's log has them. */

@@ -1,5 +1,5 @@
 /** The type, tags and metadata of an event, as fields of the messages that carry events. */
-import { EventAttributes } from '@goethe/core/internal'
+import { EventAttributes } from '@goethe/core/internal/api'
 import type { MessageReader } from './message-reader.js'
 import { type MessageWriter, textFieldSize } from './message-writer.js'
 

@@ -3,7 +3,7 @@
  * would be too slow. Numbers are JavaScript numbers: the reader rejects a varint above 2^53,
  * because no field of Goethe has such a value.
  */
-import { uint64LittleEndian } from '@goethe/core/internal'
+import { uint64LittleEndian } from '@goethe/core/internal/format'
 
 /** Reports bytes that are not a message, or a truncated one. */
 export class MessageError extends Error {}

@@ -1,5 +1,5 @@
 /** Writes protobuf messages into one array, whose size was computed before. */
-import { putUint64LittleEndian } from '@goethe/core/internal'
+import { putUint64LittleEndian } from '@goethe/core/internal/format'
 
 const encoder = new TextEncoder()
 

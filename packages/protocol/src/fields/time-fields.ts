@@ -3,7 +3,7 @@
  * milliseconds for the times before 1970.
  */
 import { GoetheError } from '@goethe/core'
-import { msOfTime } from '@goethe/core/internal'
+import { msOfTime } from '@goethe/core/internal/basics'
 import type { MessageReader } from './message-reader.js'
 import { type MessageWriter, varintSize } from './message-writer.js'
 

@@ -3,7 +3,8 @@
  * a method. So no server deletes a topic without checking the conditions.
  */
 import { create } from '@bufbuild/protobuf'
-import { checkDeleteOptions, nameBytes } from '@goethe/core/internal'
+import { nameBytes } from '@goethe/core/internal/arguments'
+import { checkDeleteOptions } from '@goethe/core/internal/removal'
 import * as messages from '../messages.js'
 import { type Operation, operation } from './operation.js'
 import { eventLogMethods as methods } from '../services/service.js'

@@ -1,15 +1,14 @@
 /** The operations on a consumer and on one dead letter, for the table in `operations.ts`. */
 import { create } from '@bufbuild/protobuf'
 import type { ConsumerDescription } from '@goethe/core'
+import { withJson } from '@goethe/core/internal/api'
+import { checkDiscard, checkSettle } from '@goethe/core/internal/arguments'
 import {
   checkDescribeConsumer,
   checkPauseConsumer,
   checkRetryNow,
-  checkSetHold,
-  checkDiscard,
-  checkSettle,
-  withJson,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/consumer'
+import { checkSetHold } from '@goethe/core/internal/cursor'
 import { backlogFromMessage, backlogToMessage } from '../convert/consumer-backlog.js'
 import { selectorFromMessage, selectorToMessage } from '../convert/selectors.js'
 import { queryFromMessage, queryToMessage } from '../convert/event-query.js'

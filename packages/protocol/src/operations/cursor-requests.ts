@@ -1,15 +1,13 @@
 /** The requests that change a cursor. A client and a forwarding member send the same ones. */
 import { create } from '@bufbuild/protobuf'
 import type { EventReference, Position } from '@goethe/core'
+import { type CheckedQuery, checkPosition, isOverSeveral } from '@goethe/core/internal/arguments'
 import {
   type CheckedCursor,
-  type CheckedQuery,
   type CursorWrites,
-  checkPosition,
   checkReference,
   holdFields,
-  isOverSeveral,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/cursor'
 import { positionToMessage } from '../convert/positions.js'
 import { queryToMessage } from '../convert/event-query.js'
 import * as messages from '../messages.js'

@@ -9,30 +9,27 @@ import {
   type ReadTopics,
   type SeekOptions,
 } from '@goethe/core'
+import { withJson } from '@goethe/core/internal/api'
 import {
-  type CheckedSeek,
   checkConsistencyOptions,
   checkCursors,
-  checkDeleteOptions,
   checkHistory,
   checkQuery,
   checkRedact,
   checkReplay,
   checkRetention,
-  checkSeek,
   checkSelector,
   checkTopics,
   exactHistogram,
-  hasConditions,
   idOfTime,
   isTimePosition,
-  listPageDefault,
   nameBytes,
   textOfTime,
-  warnOfRedaction,
-  withJson,
   type OwnTrimOptions,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { listPageDefault } from '@goethe/core/internal/basics'
+import { type CheckedSeek, checkSeek } from '@goethe/core/internal/read'
+import { checkDeleteOptions, hasConditions, warnOfRedaction } from '@goethe/core/internal/removal'
 import { consistencyFromMessage, consistencyToMessage } from '../convert/consistency.js'
 import { cursorFromMessage, cursorToMessage, replayFromMessage } from '../convert/cursors.js'
 import { eventFromMessage, eventToMessage } from '../convert/events.js'

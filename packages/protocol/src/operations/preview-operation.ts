@@ -1,6 +1,6 @@
 /** The operation `previewRemoval`, for the table in `operations.ts`. */
 import { create } from '@bufbuild/protobuf'
-import { checkRemoval } from '@goethe/core/internal'
+import { checkRemoval } from '@goethe/core/internal/arguments'
 import { retentionFromMessage, retentionToMessage } from '../convert/topics.js'
 import * as messages from '../messages.js'
 import { eventLogMethods as methods } from '../services/service.js'

@@ -6,13 +6,13 @@ import type {
   ProjectionError,
   ProjectionReport,
 } from '@goethe/core'
+import { withJson } from '@goethe/core/internal/api'
 import {
   checkInstance,
   checkReport,
   projectionStates,
   topicsArgument,
-  withJson,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
 import { readTopicsFromMessage, selectorToMessage } from '../convert/selectors.js'
 import { queryFromMessage, queryToMessage } from '../convert/event-query.js'
 import * as messages from '../gen/goethe/v1/projections_pb.js'

@@ -1,13 +1,10 @@
 /** The operations that list scheduled events, and run one. */
 import { create } from '@bufbuild/protobuf'
 import type { ConflictingEvents, Recurrence } from '@goethe/core'
-import {
-  WaitingEvent,
-  checkQuery,
-  checkRunScheduled,
-  checkScheduled,
-  listPageDefault,
-} from '@goethe/core/internal'
+import { WaitingEvent } from '@goethe/core/internal/api'
+import { checkQuery } from '@goethe/core/internal/arguments'
+import { listPageDefault } from '@goethe/core/internal/basics'
+import { checkRunScheduled, checkScheduled } from '@goethe/core/internal/schedule'
 import { attributesOf } from '../fields/attribute-fields.js'
 import { consistencyFromMessage, consistencyToMessage } from '../convert/consistency.js'
 import {

@@ -6,7 +6,7 @@ import {
   sentTrimPosition,
   textOfTime,
   timeOfTrim,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
 import { positionInputFromMessage, positionToMessage, timeToMessage } from '../convert/positions.js'
 import { notEmpty } from '../errors/not-empty.js'
 import type * as messages from '../messages.js'

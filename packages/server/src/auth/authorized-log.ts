@@ -62,21 +62,22 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import {
-  type CheckedTopics,
   checkAppendAll,
+  checkScheduleChanges,
+  optionsToSchedule,
+} from '@goethe/core/internal/append'
+import {
+  type CheckedTopics,
   checkCursorTopics,
   checkReadTopics,
-  checkRunScheduled,
-  checkScheduleChanges,
   checkSelector,
-  hiddenHolder,
-  isOfRemainingRuns,
   nameBytes,
-  optionsToSchedule,
   ownLetters,
-  selectedTopicPage,
-} from '@goethe/core/internal'
-import { isHeldTopic, reportRemainingRuns } from '@goethe/core/engine'
+} from '@goethe/core/internal/arguments'
+import { hiddenHolder } from '@goethe/core/internal/cursor'
+import { selectedTopicPage } from '@goethe/core/internal/read'
+import { isOfRemainingRuns, isHeldTopic, reportRemainingRuns } from '@goethe/core/internal/removal'
+import { checkRunScheduled } from '@goethe/core/internal/schedule'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
   BlockReader,

@@ -3,7 +3,7 @@
  * so it covers `jobs/dead-letters`. But that topic has the permissions of `jobs`, which a grant on `jobs/*` lacks.
  */
 import { GoetheError } from '@goethe/core'
-import { originOf } from '@goethe/core/internal'
+import { originOf } from '@goethe/core/internal/format'
 import { allows, forbiddenLetters } from '../grants.js'
 import type { Grant } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'

@@ -4,7 +4,7 @@
  * invented keys can make the server ask the issuer.
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { BoundedCache } from '@goethe/core/internal'
+import { BoundedCache } from '@goethe/core/internal/support'
 import { watchedFetch } from '@goethe/protocol/fetch'
 import { type JWTVerifyGetKey, createRemoteJWKSet, customFetch, errors } from 'jose'
 import { RateLimit } from '../limits/rate-limit.js'

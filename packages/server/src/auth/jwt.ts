@@ -1,6 +1,6 @@
 /** Verifies JSON Web Tokens of one issuer with its public keys. */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
-import { BoundedCache } from '@goethe/core/internal'
+import { BoundedCache } from '@goethe/core/internal/support'
 import { type JWTPayload, errors, jwtVerify } from 'jose'
 import { type JwtConfig, authSchemas } from '../config/config-auth.js'
 import { type Identity, callerName } from '../identity.js'

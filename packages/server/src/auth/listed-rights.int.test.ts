@@ -1,6 +1,6 @@
 /** Each entry of a list needs its right: the first, the last, and one between allowed ones. */
 import { openLog } from '@goethe/store'
-import { checkReadTopics } from '@goethe/core/internal'
+import { checkReadTopics } from '@goethe/core/internal/arguments'
 import { describe, expect, test } from 'vitest'
 import { tempFolder } from '../../tests-support/temp-folder.js'
 import { allowsSelector, includes } from '../grants.js'

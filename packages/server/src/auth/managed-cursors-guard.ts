@@ -4,14 +4,14 @@
  * operators, so the guard recognizes the changes that they send themselves, and lets those through without a lookup.
  */
 import type { CursorStart, ReadTopics } from '@goethe/core'
+import { checkCursorTopics } from '@goethe/core/internal/arguments'
 import {
   type CursorChange,
   checkCursorChange,
-  checkCursorTopics,
   isOwnDeletion,
   isOwnMove,
   mayBeManaged,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/cursor'
 import { boundLog } from '../store/bound-log.js'
 import type { ServedCursor, ServedCursorOptions, ServedLog } from '../store/served-log.js'
 

@@ -3,7 +3,9 @@
  * Streams.
  */
 import { type AppendConditions, GoetheError, type ReadTopics } from '@goethe/core'
-import { checkCursorTopics, isOwnTopic, ownTopicPrefix, retentionsOf } from '@goethe/core/internal'
+import { checkCursorTopics } from '@goethe/core/internal/arguments'
+import { isOwnTopic, ownTopicPrefix } from '@goethe/core/internal/format'
+import { retentionsOf } from '@goethe/core/internal/removal'
 import { isStreamRecord } from '@goethe/durable-streams'
 import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
 import { boundLog } from '../store/bound-log.js'

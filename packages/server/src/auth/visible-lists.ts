@@ -5,7 +5,7 @@
  * The cursors over several topics are one more range, which the log filters.
  */
 import type { CursorDescription, OwnCursorsOptions, TopicsOptions } from '@goethe/core'
-import { checkCursors, checkTopics, nameOfPrefix } from '@goethe/core/internal'
+import { checkCursors, checkTopics, nameOfPrefix } from '@goethe/core/internal/arguments'
 import type { ServedLog } from '../store/served-log.js'
 import type { TopicPattern } from '../grants.js'
 

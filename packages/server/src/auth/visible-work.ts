@@ -1,6 +1,7 @@
 /** What a caller sees of consumers, projections and scheduled events. */
 import type { ConsumerDescription, CursorDescription, ProjectionDescription } from '@goethe/core'
-import { type CheckedTopics, WaitingEvent, checkReadTopics } from '@goethe/core/internal'
+import { WaitingEvent } from '@goethe/core/internal/api'
+import { type CheckedTopics, checkReadTopics } from '@goethe/core/internal/arguments'
 import { allows, allowsSelector } from '../grants.js'
 import type { Grant } from '../identity.js'
 

@@ -1,5 +1,5 @@
 import { cp, rename, rm } from 'node:fs/promises'
-import { EpochNames } from '@goethe/core/internal'
+import { EpochNames } from '@goethe/core/internal/level'
 import { expect, test, vi } from 'vitest'
 import { seal } from '../../../bucket/src/format/link.js'
 import { newWorld, textsOf } from '../../../bucket/tests-support/world.js'

@@ -20,7 +20,7 @@ import {
   GoetheError,
   type LogFeature,
 } from '@goethe/core'
-import type { ClusterBucket } from '@goethe/core/internal'
+import type { ClusterBucket } from '@goethe/core/internal/level'
 import type { Admission } from '../limits/admission.js'
 import type { DiskGuard } from '../directory/disk-guard.js'
 import { warnOfHeldRetention } from '../directory/held-retention.js'

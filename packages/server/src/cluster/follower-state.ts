@@ -1,6 +1,6 @@
 /** The state of a member that does not lead, as its readers see it. */
 import type { ClusterMemberStatus } from '@goethe/cluster'
-import { formatCount } from '@goethe/core/internal'
+import { formatCount } from '@goethe/core/internal/text'
 import type { StoreState } from '../store/log-store.js'
 
 type Replica = Pick<

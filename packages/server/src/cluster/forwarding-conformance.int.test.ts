@@ -8,7 +8,7 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
-import { withoutIndex } from '@goethe/core/internal'
+import { withoutIndex } from '@goethe/core/internal/removal'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sampleOf, withoutHeavyCases } from '../../../core/tests-support/samples.js'
 import { ClusteredStores } from '../../tests-support/clustered-stores.js'

@@ -1,15 +1,8 @@
 import type { Forwarder } from '@goethe/cluster/serving'
 import type { ReadOptions, ReadTopics } from '@goethe/core'
-import {
-  type CheckedCursor,
-  type CursorTransport,
-  type CursorWrites,
-  type AnyRange,
-  type RangeSource,
-  Reader,
-  literally,
-  topicsOfCursor,
-} from '@goethe/core/internal'
+import { topicsOfCursor } from '@goethe/core/internal/arguments'
+import type { CheckedCursor, CursorTransport, CursorWrites } from '@goethe/core/internal/cursor'
+import { type AnyRange, type RangeSource, Reader, literally } from '@goethe/core/internal/read'
 import { cursorWrites } from '@goethe/protocol'
 import type { BlockReader, ServedCursor } from '../store/served-log.js'
 

@@ -1,5 +1,5 @@
 // Members of other releases in the cluster. They run this code, and report the features of their release.
-import { formatOf } from '@goethe/core/internal'
+import { formatOf } from '@goethe/core/internal/format'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { MemberReport } from '../../../cluster/src/gossip/member-state.js'
 import type * as reports from '../../../cluster/src/member/member-report.js'

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
-import { pathOfText } from '@goethe/core/internal'
+import { pathOfText } from '@goethe/core/internal/arguments'
 import type { Config } from './config.js'
 import { readConfig } from './read-config.js'
 import { ConfigError } from './config-error.js'

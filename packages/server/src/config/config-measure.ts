@@ -1,5 +1,5 @@
 /** Schemas for sizes and durations in a configuration: numbers, or texts with units. */
-import { type ParsedText, durationOfText, sizeOfText } from '@goethe/core/internal'
+import { type ParsedText, durationOfText, sizeOfText } from '@goethe/core/internal/text'
 import { z } from 'zod'
 
 /** A number of bytes, or a size such as `8MB`. */

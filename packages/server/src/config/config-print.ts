@@ -1,4 +1,4 @@
-import { textOfDuration, textOfSize } from '@goethe/core/internal'
+import { textOfDuration, textOfSize } from '@goethe/core/internal/text'
 import { stringify } from 'yaml'
 import { type Config, valueOf } from './config.js'
 import { type Setting, settings } from './config-settings.js'

@@ -1,5 +1,5 @@
 /** Collects the values of settings from their sources, and decides which one applies. */
-import { nearest } from '@goethe/core/internal'
+import { nearest } from '@goethe/core/internal/api'
 import { LineCounter, isMap, parseDocument } from 'yaml'
 import { type Setting, settings } from './config-settings.js'
 import { repeatedKeys } from './repeated-keys.js'

@@ -2,7 +2,7 @@
  * Describes mistakes inside a setting that is an object or a list of objects, such as
  * `auth.tokens`.
  */
-import { nearest } from '@goethe/core/internal'
+import { nearest } from '@goethe/core/internal/api'
 import { z } from 'zod'
 
 /** Describes the type of a value, without revealing secrets in it. */

@@ -1,6 +1,7 @@
 /** The kinds of values that settings have: how each is parsed, checked and described. */
 import { homedir } from 'node:os'
-import { pathOfText, textOfDuration, textOfSize } from '@goethe/core/internal'
+import { pathOfText } from '@goethe/core/internal/arguments'
+import { textOfDuration, textOfSize } from '@goethe/core/internal/text'
 import { z } from 'zod'
 import { bytesSchema, durationSchema } from './config-measure.js'
 import { structureProblems, typeText } from './config-structure.js'

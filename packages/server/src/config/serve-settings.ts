@@ -1,6 +1,6 @@
 /** The settings of a server whose log the application has opened. */
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 import type { Grant } from '../identity.js'
 import type { CertificateConfig, JwtConfig, TokenConfig } from './config-auth.js'
 import { ConfigError } from './config-error.js'

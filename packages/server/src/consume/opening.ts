@@ -3,7 +3,7 @@
  * make sure that it asks for the same topics, and still has the permissions for them.
  */
 import type { ConsumerOptions } from '@goethe/core'
-import { checkCursorTopics } from '@goethe/core/internal'
+import { checkCursorTopics } from '@goethe/core/internal/arguments'
 import { allows, allowsSelector } from '../grants.js'
 import type { Identity } from '../identity.js'
 

@@ -1,4 +1,4 @@
-import { BoundedMap } from '@goethe/core/internal'
+import { BoundedMap } from '@goethe/core/internal/support'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
 import type { Opening } from './opening.js'

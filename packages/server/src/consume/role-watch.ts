@@ -7,7 +7,8 @@
  * the first call of `refusal` or `hasStalled` until `stop`.
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { elapsedMsOf, inTime } from '@goethe/core/internal'
+import { inTime } from '@goethe/core/internal/api'
+import { elapsedMsOf } from '@goethe/core/internal/basics'
 import { everybody } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 

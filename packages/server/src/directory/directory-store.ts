@@ -4,7 +4,7 @@
  * log then end with GOETHE_CLOSED, and clients continue to read from the new one.
  */
 import { type Commit, type EventLog, GoetheError, isGoetheError } from '@goethe/core'
-import { isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
 import { hasSuccessor } from './configured-bucket.js'
 import type { DiskGuard } from './disk-guard.js'
 import { warnOfHeldRetention } from './held-retention.js'

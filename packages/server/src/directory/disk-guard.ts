@@ -3,7 +3,7 @@
  * The reserve leaves space for operations that free more: trims, compaction, and reopening the log.
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { textOfSize } from '@goethe/core/internal'
+import { textOfSize } from '@goethe/core/internal/text'
 import type { DiskSpace } from './disk-space.js'
 import { RepeatedCheck } from '../config/repeated-check.js'
 

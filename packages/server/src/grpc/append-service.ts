@@ -12,14 +12,11 @@ import {
   type Payload,
   type Receipt,
 } from '@goethe/core'
-import {
-  type EventAttributes,
-  type ScheduleChanges,
-  bytesOfChanges,
-  dateOf,
-  eventTimeArgument,
-  mapped,
-} from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import { type ScheduleChanges, bytesOfChanges } from '@goethe/core/internal/append'
+import { eventTimeArgument } from '@goethe/core/internal/arguments'
+import { dateOf } from '@goethe/core/internal/basics'
+import { mapped } from '@goethe/core/internal/support'
 import {
   type AppendOutcome,
   type SentAppend,

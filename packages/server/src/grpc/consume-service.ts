@@ -24,7 +24,7 @@ import { pollIdle } from '../consume/idle-poll.js'
 import type { WorkerStream } from '../served-workers.js'
 import type { ServedLog } from '../store/served-log.js'
 import { earlyStartWarnings } from './early-start.js'
-import { carriedMs } from '@goethe/core/internal'
+import { carriedMs } from '@goethe/core/internal/format'
 
 /** A worker must leave a frozen server within the ten seconds that its successor waits for it. */
 const heartbeat = { intervalMs: 2000, message: { instance: '', deliveries: [], settlements: [] } }

@@ -2,7 +2,7 @@
  * The gRPC methods for cursors. The server keeps no cursor object between calls. A client that takes a cursor over gets
  * a *session* number, and passes it with its commits, so that the log can refuse those of an earlier reader.
  */
-import { wantedHold } from '@goethe/core/internal'
+import { wantedHold } from '@goethe/core/internal/cursor'
 import {
   consistencyFromMessage,
   create,

@@ -2,7 +2,9 @@
  * A consumer whose `from` is in the future begins at the end of the log at once. Goethe's client therefore waits for
  * that time before it opens a stream. Other clients get a warning that they must do the same.
  */
-import { FutureStarts, LateStart, warnOnce, warningText } from '@goethe/core/internal'
+import { LateStart } from '@goethe/core/internal/consumer'
+import { FutureStarts } from '@goethe/core/internal/cursor'
+import { warnOnce, warningText } from '@goethe/core/internal/warnings'
 import { type messages, optionsFromMessage } from '@goethe/protocol'
 import type { Clock } from '@goethe/core'
 import type { ServedLog } from '../store/served-log.js'

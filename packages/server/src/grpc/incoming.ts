@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream'
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import type { ReceivedMessage } from './received-message.js'
 
 /**

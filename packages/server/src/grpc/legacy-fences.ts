@@ -1,5 +1,6 @@
 /** Tells the operator when instances of a client of the original protocol keep taking a cursor from each other. */
-import { BoundedMap, elapsedMsOf } from '@goethe/core/internal'
+import { elapsedMsOf } from '@goethe/core/internal/basics'
+import { BoundedMap } from '@goethe/core/internal/support'
 import type { ServerContext } from '../server-context.js'
 
 /** A deployment or a seek fences a reader too, but not this often in a row. */

@@ -2,9 +2,9 @@
  * One `Consume` stream of the original protocol as a worker of a consumer, for the setting `legacySharing`. Streams
  * with the same name get different events, and an unfinished event returns to the others when its stream ends.
  */
-import { withoutDefaultHold } from '@goethe/core/internal'
+import { anyMatch } from '@goethe/core/internal/consumer'
+import { withoutDefaultHold } from '@goethe/core/internal/cursor'
 import { type Delivery, GoetheError, type LogEvent } from '@goethe/core'
-import { anyMatch } from '@goethe/core/internal'
 import type { ServedConsumer, ServedCursor } from '../store/served-log.js'
 import type { StreamCall } from './grpc-stream.js'
 

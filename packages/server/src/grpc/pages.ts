@@ -5,7 +5,8 @@
  * A page normally has stored blocks. If the request has `load`, a complete page may have the more compact list of
  * events `loaded` instead.
  */
-import { type BlockRange, topicsOfCursor } from '@goethe/core/internal'
+import { topicsOfCursor } from '@goethe/core/internal/arguments'
+import type { BlockRange } from '@goethe/core/internal/format'
 import {
   type ReadPage,
   eventLogMethods,

@@ -1,5 +1,7 @@
 /** gRPC sends events in blocks, and PostgreSQL returns them in pages of rows. */
-import { type AnyRange, type BlockRange, rangesOfEvents } from '@goethe/core/internal'
+import type { BlockRange } from '@goethe/core/internal/format'
+import type { AnyRange } from '@goethe/core/internal/read'
+import { rangesOfEvents } from '@goethe/core/internal/time'
 
 /** The ranges of a reader as blocks, in the order of the read. Stored blocks stay as they are. */
 export function asBlocks(ranges: readonly AnyRange[], reverse: boolean): readonly BlockRange[] {

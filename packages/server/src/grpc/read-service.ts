@@ -4,7 +4,8 @@
  */
 import type { Metadata, ServerDuplexStream } from '@grpc/grpc-js'
 import { GoetheError, type ReadOptions } from '@goethe/core'
-import { type BlockRange, isWholeLog } from '@goethe/core/internal'
+import { isWholeLog } from '@goethe/core/internal/arguments'
+import type { BlockRange } from '@goethe/core/internal/format'
 import {
   type ReadMessage,
   boundsFromMessage,

@@ -1,13 +1,13 @@
+import { EventAttributes } from '@goethe/core/internal/api'
 import {
   Block,
   BlockRange,
-  EventAttributes,
   blockHeaderBytes,
   encodeAttributes,
   encodeBlock,
   encodeEvents,
   payloadBytesInBlock,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/format'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sentRanges } from './sent-ranges.js'

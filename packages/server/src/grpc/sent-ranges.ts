@@ -4,7 +4,13 @@
  * whether they can decode merged blocks, attributes (type, tags and metadata), and the hidden tags that stand for
  * idempotency keys and times.
  */
-import { Block, BlockRange, encodeEvents, partsOf, withoutHiddenTags } from '@goethe/core/internal'
+import {
+  Block,
+  BlockRange,
+  encodeEvents,
+  partsOf,
+  withoutHiddenTags,
+} from '@goethe/core/internal/format'
 import type { messages } from '@goethe/protocol'
 
 /** What a client knows of blocks, and the order of its read. */

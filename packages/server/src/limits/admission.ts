@@ -3,7 +3,7 @@
  * in flight.
  */
 import { type Clock, GoetheError, type ReadTopics } from '@goethe/core'
-import { isTopicList } from '@goethe/core/internal'
+import { isTopicList } from '@goethe/core/internal/arguments'
 import type { Config } from '../config/config.js'
 import { type Identity, everybody } from '../identity.js'
 import { RateLimit } from './rate-limit.js'

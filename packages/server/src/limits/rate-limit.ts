@@ -1,6 +1,7 @@
 /** Limits how often something happens in an interval, separately for each name. */
 import type { Clock } from '@goethe/core'
-import { BoundedMap, elapsedMsOf } from '@goethe/core/internal'
+import { elapsedMsOf } from '@goethe/core/internal/basics'
+import { BoundedMap } from '@goethe/core/internal/support'
 
 /** How many names are remembered. Beyond that, those that were idle longest are forgotten. */
 const namesMax = 10_000

@@ -1,6 +1,6 @@
 /** The server's own log, with one line for each message. */
 import { isGoetheError } from '@goethe/core'
-import { isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
 import { type DestinationStream, type Logger, pino } from 'pino'
 import type { Config } from '../config/config.js'
 

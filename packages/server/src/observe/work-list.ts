@@ -9,7 +9,9 @@ import {
   type ProjectionDescription,
   isGoetheError,
 } from '@goethe/core'
-import { dateOf, elapsedMsOf, inTime, replayConsumer } from '@goethe/core/internal'
+import { inTime } from '@goethe/core/internal/api'
+import { replayConsumer } from '@goethe/core/internal/arguments'
+import { dateOf, elapsedMsOf } from '@goethe/core/internal/basics'
 import { type JournalFailures, failuresOfJournals } from './workflow-metrics.js'
 
 export interface CursorCounts extends Pick<

@@ -4,7 +4,11 @@
  */
 import { createHash } from 'node:crypto'
 import type { ProjectionDescription } from '@goethe/core'
-import { type CheckedTopics, checkCursorTopics, checkReadTopics } from '@goethe/core/internal'
+import {
+  type CheckedTopics,
+  checkCursorTopics,
+  checkReadTopics,
+} from '@goethe/core/internal/arguments'
 import { Gauge, Registry } from 'prom-client'
 import { addLimitMetrics } from './limit-metrics.js'
 import type { CursorCounts, Work } from './work-list.js'

@@ -1,6 +1,6 @@
 /** Runs the checks of `goethe doctor` with the server's own user. */
 import { isGoetheError } from '@goethe/core'
-import { type Finding, bad } from '@goethe/core/internal'
+import { type Finding, bad } from '@goethe/core/internal/support'
 import { connectionFinding, logFindings } from '@goethe/postgres/served'
 import type { Inspected } from './database-watch.js'
 

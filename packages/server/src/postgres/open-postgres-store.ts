@@ -1,6 +1,6 @@
 /** Opens the log of a server in PostgreSQL. */
 import type { EventLog } from '@goethe/core'
-import { inTime } from '@goethe/core/internal'
+import { inTime } from '@goethe/core/internal/api'
 import {
   type PostgresLog,
   type PostgresLogOptions,

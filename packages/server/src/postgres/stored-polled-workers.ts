@@ -9,7 +9,8 @@
  */
 import { createHash, randomUUID } from 'node:crypto'
 import { type Clock, isGoetheError } from '@goethe/core'
-import { abortedError, onAbort } from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
+import { abortedError } from '@goethe/core/internal/basics'
 import type { RemoteDelivery, RemoteWorker, RemoteWorkers, Step } from '@goethe/postgres/served'
 import { actOnTokens } from '../consume/delivery-tokens.js'
 import type { Identity } from '../identity.js'

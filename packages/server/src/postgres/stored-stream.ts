@@ -8,8 +8,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
-import { workerReturnMs } from '@goethe/core/engine'
-import { deliveryEndedError, setSilenceTimer } from '@goethe/core/internal'
+import { workerReturnMs } from '@goethe/core/internal/basics'
+import { deliveryEndedError, setSilenceTimer } from '@goethe/core/internal/consumer'
 import type { RemoteWorker, RemoteWorkers, Step } from '@goethe/postgres/served'
 import type { ConsumeCommand, ConsumeReport } from '@goethe/protocol'
 import { assertCommandSize, commandNumbersMax } from '../consume/command-size.js'

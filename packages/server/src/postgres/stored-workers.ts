@@ -1,5 +1,5 @@
 /** What the workers over gRPC and over HTTP share, when the database keeps them. */
-import { reportedError, stackOfError, textOfError } from '@goethe/core/engine'
+import { reportedError, stackOfError, textOfError } from '@goethe/core/internal/consumer'
 import type { RemoteAction, RemoteWorker } from '@goethe/postgres/served'
 import { mayContinue, openingOf } from '../consume/opening.js'
 import type { Identity } from '../identity.js'

@@ -4,7 +4,7 @@
  * leases new events. Deliveries have ascending numbers, so most of the state is the highest number that has reached
  * some stage.
  */
-import { deliveryEndedError } from '@goethe/core/internal'
+import { deliveryEndedError } from '@goethe/core/internal/consumer'
 import type { RemoteAction, Step, StepOutcome } from '@goethe/postgres/served'
 import type { ConsumeCommand, ConsumeReport, messages } from '@goethe/protocol'
 import { remoteAction } from './stored-workers.js'

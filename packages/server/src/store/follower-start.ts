@@ -3,7 +3,9 @@
  * sends it to the client. A client that reconnects continues from that id, because a second search could skip events.
  */
 import type { Clock, ReadOptions, ReadTopics, TimeInput } from '@goethe/core'
-import { checkReadTopics, exactTime, followsFromTime, startOfTime } from '@goethe/core/internal'
+import { checkReadTopics, exactTime } from '@goethe/core/internal/arguments'
+import { followsFromTime } from '@goethe/core/internal/read'
+import { startOfTime } from '@goethe/core/internal/time'
 import type { ServedLog } from './served-log.js'
 
 /** Whether a read follows the log from a start that depends on where the log ends now. */

@@ -4,7 +4,7 @@
  * one name, ['order-*']. A request does not tell the two forms apart, so the client makes the check, and the server
  * must not make it again.
  */
-import { literally } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
 import type { ServedLog } from './served-log.js'
 
 /**

@@ -12,7 +12,7 @@ import {
   type ReadTopics,
   isGoetheError,
 } from '@goethe/core'
-import { pointOfText, textOfPoint } from '@goethe/core/internal'
+import { pointOfText, textOfPoint } from '@goethe/core/internal/arguments'
 import type { Config } from '../config/config.js'
 import type { ServedLog } from './served-log.js'
 

@@ -26,7 +26,7 @@ import type {
   VerifyOptions,
   VerifyStep,
 } from '@goethe/core'
-import { optionsToSchedule } from '@goethe/core/internal'
+import { optionsToSchedule } from '@goethe/core/internal/append'
 import {
   type ArgumentsOf,
   type OperationName,

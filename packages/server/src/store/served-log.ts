@@ -22,7 +22,8 @@ import type {
   ReadTopics,
   ReplayResult,
 } from '@goethe/core'
-import type { AnyRange, Attendance } from '@goethe/core/internal'
+import type { Attendance } from '@goethe/core/internal/level'
+import type { AnyRange } from '@goethe/core/internal/read'
 
 /**
  * The log as the services use it: the API, and methods that only an embedded log has. The

@@ -1,4 +1,4 @@
-import { writtenOncePrefixes } from '@goethe/core/internal'
+import { writtenOncePrefixes } from '@goethe/core/internal/level'
 import { SegmentLevel } from './segment-level.js'
 import type { SegmentLevelOptions } from './segment-options.js'
 

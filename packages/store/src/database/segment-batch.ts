@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events'
 import type { Database } from '@goethe/core'
-import { mapped } from '@goethe/core/internal'
+import { mapped } from '@goethe/core/internal/support'
 import { AbstractChainedBatch } from 'abstract-level'
 import type { WriteOperation } from '../write/batch-groups.js'
 import type { WriteOptions } from '../write/writer.js'

@@ -1,4 +1,4 @@
-import { isPromise } from '@goethe/core/internal'
+import { isPromise } from '@goethe/core/internal/support'
 import {
   AbstractIterator,
   type AbstractIteratorOptions,

@@ -1,4 +1,4 @@
-import { eventKeysPrefix } from '@goethe/core/internal'
+import { eventKeysPrefix } from '@goethe/core/internal/level'
 import { WrittenOnce } from '../format/written-once.js'
 import type { StoreSettings } from '../opening/open-store.js'
 import { journalPrefix as usualJournalPrefix } from '../write/journal-entries.js'

@@ -1,5 +1,5 @@
 /** The reads of a store. Each one keeps the segments that it may need until it has ended. */
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import type { AbstractIteratorOptions, AbstractSnapshot } from 'abstract-level'
 import type { Reads } from '../leveldb/checked-reads.js'
 import { LevelView } from '../leveldb/level-view.js'

@@ -3,7 +3,7 @@
  * more. The upload position is in `state`: behind it, the store erases and frees nothing. Otherwise erasure would
  * replace values by zeros and renew their checksums, and the copy would be wrong without any error.
  */
-import { crc32Of } from '@goethe/core/internal'
+import { crc32Of } from '@goethe/core/internal/format'
 import {
   type GroupHeader,
   type Operation,

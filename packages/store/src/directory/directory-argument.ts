@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 
 const inMemory =
   'For a log in memory, install memory-level and call EventLog.open(new MemoryLevel())'

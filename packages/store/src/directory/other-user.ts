@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { closeSync, fstatSync, openSync, statSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
-import { emitWarning } from '@goethe/core/internal'
+import { emitWarning } from '@goethe/core/internal/warnings'
 
 export interface UserCheck {
   /** True if a directory without a log counts as its owner's. Containers often give root such a volume. */

@@ -1,5 +1,5 @@
 import { EventLog } from '@goethe/core'
-import { eventKeysPrefix } from '@goethe/core/internal'
+import { eventKeysPrefix } from '@goethe/core/internal/level'
 import { expect, it } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { logDatabase } from '../index.js'

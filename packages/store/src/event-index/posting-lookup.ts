@@ -2,7 +2,8 @@
  * Finds the one posting that is nearest to an id, without waiting. Each seek does this a few times, so it creates no
  * object but its result. All methods throw EventIndexDamage.
  */
-import { type IndexedBlock, type SliceEdge, putText } from '@goethe/core/internal'
+import type { IndexedBlock, SliceEdge } from '@goethe/core/internal/level'
+import { putText } from '@goethe/core/internal/text'
 import {
   type Fetches,
   type PostingSource,

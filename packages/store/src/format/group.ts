@@ -31,7 +31,7 @@ import {
   varintEnd,
   varintOf,
   viewOf,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/format'
 
 export type Operation =
   | {

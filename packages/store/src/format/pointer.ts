@@ -11,7 +11,7 @@
  * too, however small it is. So a pointer cannot be confused with a value. That holds as well for
  * values that were written before the directory had a mark.
  */
-import { putNumber, takeNumber, viewOf } from '@goethe/core/internal'
+import { putNumber, takeNumber, viewOf } from '@goethe/core/internal/format'
 
 export const markBytes = 12
 const pointerBytes = 32

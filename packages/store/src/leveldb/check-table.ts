@@ -3,7 +3,8 @@
  * entries, copies them to new tables with valid checksums, or ends the process.
  */
 import { open, realpath } from 'node:fs/promises'
-import { nextTurn, emitWarning } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
+import { emitWarning } from '@goethe/core/internal/warnings'
 import { damagedAt, describeKey, missing } from '../damage.js'
 import { closeFile, hasCode, openFile, syncHandle, unlessMissing } from '../system/files.js'
 import type { ListedTable } from './manifest.js'

@@ -1,4 +1,4 @@
-import { varintEnd, varintOf } from '@goethe/core/internal'
+import { varintEnd, varintOf } from '@goethe/core/internal/format'
 
 /** Reads the fields of LevelDB's formats in order. Throws a RangeError if the bytes end too early. */
 export class Fields {

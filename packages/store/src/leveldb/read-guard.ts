@@ -3,7 +3,8 @@
  * compares the blocks that LevelDB has used. The system has them in memory then.
  */
 import { closeSync, openSync, readSync } from 'node:fs'
-import { ByteCache, nextTurn } from '@goethe/core/internal'
+import { ByteCache } from '@goethe/core/internal/level'
+import { nextTurn } from '@goethe/core/internal/support'
 import type { BusyLoop } from '../system/busy-loop.js'
 import { damagedAt } from '../damage.js'
 import { closeFile, hasCode, openFile, readBytes } from '../system/files.js'

@@ -4,7 +4,7 @@
  * replaced it: an open file can still be read after its deletion.
  */
 import { closeSync, openSync } from 'node:fs'
-import { Serial, nextTurn } from '@goethe/core/internal'
+import { Serial, nextTurn } from '@goethe/core/internal/support'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { type Compaction, compactedTables } from './compacted-tables.js'
 import { levelFileName } from './file-names.js'

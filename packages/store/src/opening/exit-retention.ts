@@ -1,6 +1,6 @@
 /** Retention waits for a timer that keeps no process alive, so a short program without `close` would never apply it. */
 import type { EventLog } from '@goethe/core'
-import { engineFactsOf } from '@goethe/core/internal'
+import { engineFactsOf } from '@goethe/core/internal/api'
 
 /** The logs share one listener, because Node.js warns of more than ten. */
 const logs = new Set<EventLog>()

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { truncate } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { isReadLater } from '@goethe/core/internal'
+import { isReadLater } from '@goethe/core/internal/level'
 import { copiedDamage, damageError, missing } from '../damage.js'
 import {
   type LevelFiles,

@@ -7,7 +7,7 @@ import { chmod, copyFile, mkdir, mkdtemp, readdir, realpath, symlink } from 'nod
 import { tmpdir } from 'node:os'
 import { join, parse } from 'node:path'
 import { GoetheError } from '@goethe/core'
-import { isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
 import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
 import type { FileProblem } from '../damage.js'
 import { absolutePath } from '../directory/absolute-path.js'

@@ -1,5 +1,5 @@
 /** Tells the logs in a database from the keys of the application, and copies the latter. */
-import { keyspaceNames } from '@goethe/core/internal'
+import { keyspaceNames } from '@goethe/core/internal/level'
 import { type Remains, type RepairReport, isLogEntry, logPrefixOf } from '@goethe/core/repair'
 import type { AbstractLevel } from 'abstract-level'
 import { describeKey } from '../damage.js'

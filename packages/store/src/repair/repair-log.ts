@@ -1,5 +1,6 @@
 import { ArgumentError, GoetheError, isGoetheError } from '@goethe/core'
-import { abortedError, checkOptions, checkSignal, describeValue } from '@goethe/core/internal'
+import { checkOptions, checkSignal, describeValue } from '@goethe/core/internal/arguments'
+import { abortedError } from '@goethe/core/internal/basics'
 import type { RepairReport } from '@goethe/core/repair'
 import { copyStore } from './copy-store.js'
 import { NewDirectory } from './new-directory.js'

@@ -1,4 +1,4 @@
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 
 /** An iterator or a snapshot. It may stay for long, but it sees no later writes. */
 export interface FixedReader {

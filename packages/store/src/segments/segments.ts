@@ -2,7 +2,7 @@
 import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import { damageError, missing } from '../damage.js'
 import { warnOfFailure } from '../system/failure-warning.js'
 import { closeFile, hasCode, openFile, syncDirectory, unlessMissing } from '../system/files.js'

@@ -1,6 +1,7 @@
 /** Reads the values that pointers stand for. Neighbours need only one read. */
 import { type GoetheError, isGoetheError } from '@goethe/core'
-import { crc32Of, mapped, noteCrc32 } from '@goethe/core/internal'
+import { crc32Of, noteCrc32 } from '@goethe/core/internal/format'
+import { mapped } from '@goethe/core/internal/support'
 import { damageError, damagedAt, missing } from '../damage.js'
 import { hasCode } from '../system/files.js'
 import type { ValueLocation, Pointers } from '../format/pointer.js'

@@ -1,7 +1,7 @@
 /** Reads the operations of the groups in a segment, without their large values. */
 import { crc32 } from 'node:zlib'
 import { isGoetheError } from '@goethe/core'
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import { hasCode } from '../system/files.js'
 import {
   type StoredOperation,

@@ -12,7 +12,7 @@
  */
 import { closeSync, constants, openSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import { crc32Of, putNumber, takeNumber, viewOf } from '@goethe/core/internal'
+import { crc32Of, putNumber, takeNumber, viewOf } from '@goethe/core/internal/format'
 import { readIfThere } from '../system/files.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { markBytes } from '../format/pointer.js'

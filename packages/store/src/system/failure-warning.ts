@@ -1,4 +1,5 @@
-import { isError, emitWarning } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
+import { emitWarning } from '@goethe/core/internal/warnings'
 
 /**
  * Tells of failed work for which no caller waits. It is a warning and no `error` of the log, because the store

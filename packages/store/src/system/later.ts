@@ -1,5 +1,5 @@
 /** Iterators and snapshots of LevelDB that exist only once it has the earlier writes, and never if these fail. */
-import { isPromise } from '@goethe/core/internal'
+import { isPromise } from '@goethe/core/internal/support'
 
 export type Later<Resource> = Resource | Promise<Resource>
 

@@ -1,7 +1,8 @@
 /** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables have all writes before it. */
 import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { Serial, assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
+import { Serial } from '@goethe/core/internal/support'
 import { hasCode, syncDirectory } from '../system/files.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
 import type { Compaction } from '../leveldb/compacted-tables.js'

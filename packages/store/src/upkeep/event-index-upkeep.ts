@@ -1,6 +1,6 @@
 /** Builds the event index if the store has none or an outdated one, and merges its sorted files, the runs. */
 import { setTimeout as delay } from 'node:timers/promises'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import type { FileProblem } from '../damage.js'
 import { postingWords } from '../format/posting.js'
 import { EventIndexDamage } from '../format/run-format.js'

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { EventLog } from '@goethe/core'
-import { BackgroundJob } from '@goethe/core/internal'
+import { BackgroundJob } from '@goethe/core/internal/level'
 import { afterEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { tiny } from '../../tests-support/stored-files.js'

@@ -1,7 +1,7 @@
 /** Runs the background jobs of a store with the runner of core, and warns of their failures. */
 import { clearTimeout, setTimeout } from 'node:timers'
 import { type Clock, type GoetheError, systemClock } from '@goethe/core'
-import { BackgroundJob } from '@goethe/core/internal'
+import { BackgroundJob } from '@goethe/core/internal/level'
 import type { StoreParts } from '../store-parts.js'
 import { warnOfFailure } from '../system/failure-warning.js'
 

@@ -4,7 +4,7 @@
  * only while too much space is unused; see `unusedMax`. The emptiest go first, a few at a time, so that
  * freeing space needs little of it.
  */
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import { freeBytesIn } from '../system/files.js'
 import { copyMark } from '../segments/upload-backlog.js'
 import { type LocatedValue, usedAmong, usedIn, valuesIn } from './large-values.js'

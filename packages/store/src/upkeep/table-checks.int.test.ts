@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { EventLog } from '@goethe/core'
-import { BackgroundJob } from '@goethe/core/internal'
+import { BackgroundJob } from '@goethe/core/internal/level'
 import { expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { SegmentLevel } from '../index.js'

@@ -1,7 +1,8 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { GoetheError } from '@goethe/core'
-import { type BackgroundJob, Serial } from '@goethe/core/internal'
+import type { BackgroundJob } from '@goethe/core/internal/level'
+import { Serial } from '@goethe/core/internal/support'
 import type { FileProblem } from '../damage.js'
 import type { KeyRange } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'

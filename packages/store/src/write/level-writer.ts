@@ -1,5 +1,5 @@
 /** Copies the writes from the segments to LevelDB: small values, and pointers to large ones. */
-import { assert } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
 import type { ClassicLevel } from 'classic-level'
 import { LevelView, type ViewedLevel } from '../leveldb/level-view.js'
 import { textOfKey } from '../keys.js'

@@ -5,7 +5,7 @@
  *
  * The MANIFEST shows each split. The store writes the newest version of that key again, above all others.
  */
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import type { Level } from './level-writer.js'
 import type { LiveManifest } from '../leveldb/live-manifest.js'
 import type { SplitKey } from '../leveldb/manifest.js'

@@ -9,7 +9,8 @@
  * so the store syncs and flushes before that happens (`flush`).
  */
 import { GoetheError } from '@goethe/core'
-import { assert, mapped, nextTurn } from '@goethe/core/internal'
+import { assert } from '@goethe/core/internal/basics'
+import { mapped, nextTurn } from '@goethe/core/internal/support'
 import {
   BatchGroups,
   type BatchGroupsOptions,

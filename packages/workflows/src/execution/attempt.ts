@@ -1,6 +1,6 @@
 /** One call of the work of a step, with its context, its span, its timeout and its reports of progress. */
 import { systemClock } from '@goethe/core'
-import { type TracingHooks, inStepSpanKey, onAbort } from '@goethe/core/internal'
+import { type TracingHooks, inStepSpanKey, onAbort } from '@goethe/core/internal/api'
 import { errorOf } from '../errors.js'
 import { stepKeyOf } from '../journal/identity.js'
 import type { Step } from '../run-api.js'

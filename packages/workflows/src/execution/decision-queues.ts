@@ -1,4 +1,4 @@
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 
 /** Runs that decide on the same query wait for each other within a process. Otherwise all but one would conflict. */
 export class DecisionQueues {

@@ -1,6 +1,6 @@
 /** Stores the reports of one attempt of a step: the first at once, and later ones at growing intervals. */
 import { systemClock } from '@goethe/core'
-import { startWait } from '@goethe/core/internal'
+import { startWait } from '@goethe/core/internal/api'
 import { unlessConflict } from '../journal/journal.js'
 import { type Draft, draft, endTypes, runTag, withUse } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'

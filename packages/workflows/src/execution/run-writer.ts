@@ -6,7 +6,7 @@
  * record, such as the outcome of a step, means that another worker executes the run.
  */
 import type { AppendEntry } from '@goethe/core'
-import { Serial } from '@goethe/core/internal'
+import { Serial } from '@goethe/core/internal/support'
 import type { Change } from '../journal/changes.js'
 import { type Journal, type View, viewOf } from '../journal/journal.js'
 import type { Reaction } from '../journal/reactions.js'

@@ -1,6 +1,6 @@
 /** The operations of one execution that are doing something now. */
 import { systemClock } from '@goethe/core'
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn } from '@goethe/core/internal/support'
 import type { Change } from '../journal/changes.js'
 import { pollMs } from '../tuning.js'
 import type { Operation, Scope } from './operation.js'

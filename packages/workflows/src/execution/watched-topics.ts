@@ -4,7 +4,8 @@
  * refuses to watch a topic with such a retention, and its waits notice one that is set later.
  */
 import { ArgumentError, type BasicLogApi, type ReadTopics } from '@goethe/core'
-import { completenessOf, literally, lostTopic } from '@goethe/core/internal'
+import { completenessOf } from '@goethe/core/internal/history'
+import { literally, lostTopic } from '@goethe/core/internal/read'
 
 export async function checkWatched(log: BasicLogApi, topic: string): Promise<void> {
   if (!(await hasSizeLimit(log, literally(topic)))) return

@@ -1,5 +1,6 @@
 /** An id can serve many runs, one after another. These names tell the runs apart. */
-import { bytesOfText, crc32Of } from '@goethe/core/internal'
+import { crc32Of } from '@goethe/core/internal/format'
+import { bytesOfText } from '@goethe/core/internal/text'
 import { idBytesMax } from '../limits.js'
 import type { RunState } from './run-state.js'
 

@@ -16,7 +16,7 @@ import {
   type WaitingEvent,
   isGoetheError,
 } from '@goethe/core'
-import { checkReadable, nameBytes } from '@goethe/core/internal'
+import { checkReadable, nameBytes } from '@goethe/core/internal/arguments'
 import { runsPerRead, shortRunEvents } from '../tuning.js'
 import type { Change } from './changes.js'
 import { RunState } from './run-state.js'

@@ -1,13 +1,8 @@
 /** `waitFor` stores a copy of its event, so that a replay needs neither a search nor the event's topic. */
 import { type BasicLogApi, LogEvent } from '@goethe/core'
-import {
-  EventAttributes,
-  type SchemaHooks,
-  bytesOfBase64,
-  bytesOfText,
-  checkedEventKey,
-  withTime,
-} from '@goethe/core/internal'
+import { EventAttributes, type SchemaHooks, checkedEventKey } from '@goethe/core/internal/api'
+import { withTime } from '@goethe/core/internal/format'
+import { bytesOfBase64, bytesOfText } from '@goethe/core/internal/text'
 
 export type ReceivedEvent = ReturnType<LogEvent['toJSON']>
 

@@ -3,7 +3,7 @@
  * have, and load their runs. Only one of these candidates counts for each run, so that the run appears once.
  */
 import { ArgumentError, type EventQueryItem } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 import { type Journal, executorName, ifAllowed } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import {

@@ -2,7 +2,7 @@
  * Implements `counts`. The journal has no index of states, so this reads candidates: the events or timers that a run in
  * the wanted state must have. A list uses the same candidates, so that the two agree.
  */
-import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/internal'
+import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/internal/arguments'
 import type { Journal } from '../journal/journal.js'
 import { entryOf, isNote, runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
 import { countedRunsDefault, candidatesPerCountedRun } from '../limits.js'

@@ -1,5 +1,5 @@
 /** Turns the state of a run into what callers see. */
-import { dateOf } from '@goethe/core/internal'
+import { dateOf } from '@goethe/core/internal/basics'
 import { hasEndedUndone } from '../journal/debts.js'
 import { type RunState, type Wait, deadlineOf, outcomeOf } from '../journal/run-state.js'
 import { type Entry, isNote, wakeUpTypes } from '../journal/stored-form.js'

@@ -4,7 +4,7 @@
  * `use:` tells them apart.
  */
 import { GoetheError } from '@goethe/core'
-import { checkLabel } from '@goethe/core/internal'
+import { checkLabel } from '@goethe/core/internal/arguments'
 import { UnknownRunError, erasure } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
 import {

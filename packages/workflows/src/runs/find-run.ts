@@ -1,6 +1,6 @@
 /** Finds a run by its id, also while its start is only a scheduled event. */
 import type { WaitingEvent } from '@goethe/core'
-import { nanoseconds } from '@goethe/core/internal'
+import { nanoseconds } from '@goethe/core/internal/basics'
 import { checkId } from '../checks.js'
 import { UnknownRunError } from '../errors.js'
 import { delayedFrom, hasDelayFlag, unlessStarted } from '../journal/delayed-start.js'

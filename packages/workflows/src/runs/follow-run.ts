@@ -1,5 +1,5 @@
 /** Implements `follow`: it loads a run, and then applies its new events as they arrive. */
-import { checkOptions } from '@goethe/core/internal'
+import { checkOptions } from '@goethe/core/internal/arguments'
 import type { Journal } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'
 import { entryOf, runTag } from '../journal/stored-form.js'

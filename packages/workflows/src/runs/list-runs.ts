@@ -2,7 +2,12 @@
  * Implements `list`. The journal has no index of states, so this reads candidates, which are the events or timers that
  * a run in the wanted state must have. It then loads their runs, and filters them.
  */
-import { checkBoolean, checkLabel, checkNumber, checkOptions } from '@goethe/core/internal'
+import {
+  checkBoolean,
+  checkLabel,
+  checkNumber,
+  checkOptions,
+} from '@goethe/core/internal/arguments'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { listedRunsMax } from '../limits.js'

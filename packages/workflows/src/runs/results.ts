@@ -1,6 +1,7 @@
 /** Tells the callers of `result` when their runs end. They share one live reader, which exists while they wait. */
 import { type AbortSignalLike, ArgumentError, type EventReader, systemClock } from '@goethe/core'
-import { abortedError, onAbort } from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
+import { abortedError } from '@goethe/core/internal/basics'
 import { errorOf } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
 import { type End, outcomeOf } from '../journal/run-state.js'

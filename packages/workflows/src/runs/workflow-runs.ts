@@ -1,5 +1,5 @@
 import type { BasicLogApi } from '@goethe/core'
-import { checkOptions } from '@goethe/core/internal'
+import { checkOptions } from '@goethe/core/internal/arguments'
 import { Journal } from '../journal/journal.js'
 import { countRuns } from './count-runs.js'
 import { describeRun } from './describe-run.js'

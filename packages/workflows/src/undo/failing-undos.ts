@@ -1,5 +1,7 @@
 /** The steps of an undo retry for a day before their run stops. This warning tells an operator much earlier. */
-import { BoundedMap, dateOf, warn } from '@goethe/core/internal'
+import { dateOf } from '@goethe/core/internal/basics'
+import { BoundedMap } from '@goethe/core/internal/support'
+import { warn } from '@goethe/core/internal/warnings'
 import type { RunState } from '../journal/run-state.js'
 import type { Entry, RunData } from '../journal/stored-form.js'
 import { undoWarningMs } from '../limits.js'

@@ -2,7 +2,7 @@
  * Builds the events that record a workflow run's new debts. A debt is a compensation, as in a saga: the `undo` that an
  * operation has declared. The run stores it in its journal before the operation begins, so that a crash cannot lose it.
  */
-import { bytesOfText } from '@goethe/core/internal'
+import { bytesOfText } from '@goethe/core/internal/text'
 import { type Change, owing } from '../journal/changes.js'
 import type { RunState } from '../journal/run-state.js'
 import { runBytesMax } from '../limits.js'

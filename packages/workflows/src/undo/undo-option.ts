@@ -3,7 +3,7 @@
  * stops the run. An error would send the replay of a finished step into its `catch`, or undo the whole run.
  */
 import { ArgumentError } from '@goethe/core'
-import { checkOptions, describeValue } from '@goethe/core/internal'
+import { checkOptions, describeValue } from '@goethe/core/internal/arguments'
 import type { Catalog, Definition } from '../catalog.js'
 import { WrongUndo } from '../errors.js'
 import type { Debt } from '../journal/run-state.js'

@@ -1,5 +1,5 @@
 /** SuperJSON splits a value into readable JSON and the types of those parts that JSON lacks. Plain JSON has no such part. */
-import { bytesOfBase64 } from '@goethe/core/internal'
+import { bytesOfBase64 } from '@goethe/core/internal/text'
 import { SuperJSON, type SuperJSONResult } from 'superjson'
 import { type Bytes, bytesOfClass, classOfBytes, contentOf, isBytes, kindOf } from './bytes.js'
 

@@ -1,6 +1,7 @@
 /** A run gets its values from the journal. So its first execution must get them in the form that a replay sees. */
 import { ArgumentError } from '@goethe/core'
-import { bytesOfText, isError } from '@goethe/core/internal'
+import { isError } from '@goethe/core/internal/support'
+import { bytesOfText } from '@goethe/core/internal/text'
 import { storedError } from '../errors.js'
 import { valueBytesMax } from '../limits.js'
 import { copyOfBytes, isBytes, kindOf } from './bytes.js'

@@ -3,7 +3,7 @@
  * wake-up. In a rolling update or a rollback, another worker has the right code. There are three reasons: the code does
  * not fit the run's past (`Misfit`), the worker lacks the workflow or its version, or a retention blocks the run.
  */
-import { clockOf } from '@goethe/core/internal'
+import { clockOf } from '@goethe/core/internal/api'
 import { stoppage } from '../errors.js'
 import type { Blocked } from '../execution/execution.js'
 import type { Settings } from '../execution/operation.js'

@@ -1,6 +1,6 @@
 /** Tells the consumer that a run does not hang. Each extension of a delivery costs the log a write. */
 import { type Delivery, systemClock } from '@goethe/core'
-import { handlerTimeoutMsDefault } from '@goethe/core/internal'
+import { handlerTimeoutMsDefault } from '@goethe/core/internal/basics'
 import type { Host } from '../execution/execution.js'
 import type { RunWriter } from '../execution/run-writer.js'
 import { extensionIntervalMs, extensionIntervalShare } from '../tuning.js'

@@ -1,6 +1,7 @@
 /** Wakes the runs that wait for the events of a watched topic. Events that arrive together share one lookup. */
 import type { EventQueryItem, LogEvent } from '@goethe/core'
-import { literally, nextTurn } from '@goethe/core/internal'
+import { literally } from '@goethe/core/internal/read'
+import { nextTurn } from '@goethe/core/internal/support'
 import type { Journal } from '../journal/journal.js'
 import {
   type Draft,

@@ -4,13 +4,13 @@
  */
 import { ArgumentError, type EventHandler } from '@goethe/core'
 import {
-  anyMatch,
   checkBoolean,
   checkNumber,
   checkOptions,
   describeValue,
   nameBytes,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { anyMatch } from '@goethe/core/internal/consumer'
 import { checkFunction } from '../checks.js'
 import { checkWatched } from '../execution/watched-topics.js'
 import { type Journal, executorName } from '../journal/journal.js'

@@ -1,5 +1,5 @@
 /** The request for an append: JSON, or a large payload as it is. */
-import type { AppendPart } from '@goethe/core/internal'
+import type { AppendPart } from '@goethe/core/internal/append'
 import { idText } from '../query.js'
 import { type WebRequest, pathPart } from '../requests.js'
 import { entryJson, expectText } from './entry-json.js'

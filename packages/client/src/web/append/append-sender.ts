@@ -6,15 +6,10 @@
  * share a batch, and a part is an append to one topic.
  */
 import type { AbortSignalLike, GoetheError, Receipt } from '@goethe/core'
-import {
-  type AppendPart,
-  type AppendReceipt,
-  abortedError,
-  bytesOfChanges,
-  onAbort,
-  producerResultsMax,
-  rejectionAtCaller,
-} from '@goethe/core/internal'
+import { onAbort } from '@goethe/core/internal/api'
+import { type AppendPart, type AppendReceipt, bytesOfChanges } from '@goethe/core/internal/append'
+import { abortedError, producerResultsMax } from '@goethe/core/internal/basics'
+import { rejectionAtCaller } from '@goethe/core/internal/support'
 import { neverSent } from '../../append/append-errors.js'
 import { hasTime, isRepeatable } from '../../append/append-traits.js'
 import { ProducerPool } from '../../append/producer-pool.js'

@@ -1,5 +1,5 @@
 import { EventLog, GoetheError, type Receipt } from '@goethe/core'
-import { needsAllKey } from '@goethe/core/internal'
+import { needsAllKey } from '@goethe/core/internal/api'
 import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'

@@ -5,7 +5,7 @@
  * A gateway that lists its routes may lack that one. So an empty series tests it first, and until that has succeeded,
  * the appends go one by one.
  */
-import { doubledMs } from '@goethe/core/internal'
+import { doubledMs } from '@goethe/core/internal/support'
 import { type Problem, errorOfProblem, withOrigin } from '../answers.js'
 import type { Requests } from '../requests.js'
 import { seriesRequest } from './append-request.js'

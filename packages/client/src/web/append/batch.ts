@@ -3,7 +3,7 @@
  * entry is what the request has for one topic, which may join several parts.
  */
 import type { Durability } from '@goethe/core'
-import { type AppendPart, AppendReceipt } from '@goethe/core/internal'
+import { type AppendPart, AppendReceipt } from '@goethe/core/internal/append'
 import { hasTime, isRepeatable } from '../../append/append-traits.js'
 import type { NumberedAppend } from '../../append/producer-pool.js'
 import type { WebRequest } from '../requests.js'

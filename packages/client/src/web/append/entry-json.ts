@@ -1,14 +1,13 @@
 /** Appends as the HTTP API takes them. */
 import type { Expectation } from '@goethe/core'
-import {
-  type AppendPart,
-  type CheckedConflict,
-  type CheckedSchedule,
-  type EventAttributes,
-  type GivenKey,
-  itemsOf,
-  topicsArgument,
-} from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import type {
+  AppendPart,
+  CheckedConflict,
+  CheckedSchedule,
+  GivenKey,
+} from '@goethe/core/internal/append'
+import { itemsOf, topicsArgument } from '@goethe/core/internal/arguments'
 import { textOfBytes } from '../payload.js'
 import { idText } from '../query.js'
 

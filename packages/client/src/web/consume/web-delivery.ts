@@ -1,5 +1,5 @@
 import type { ConsumerOptions, LogEvent } from '@goethe/core'
-import { DeliveryShell, type SettlingAction } from '@goethe/core/internal'
+import { DeliveryShell, type SettlingAction } from '@goethe/core/internal/consumer'
 import type { ContactWatch } from '../../consume/contact-watch.js'
 import { sentAction } from '../../consume/sent-action.js'
 

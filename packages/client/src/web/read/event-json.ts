@@ -1,6 +1,8 @@
 /** Events as the HTTP API sends them. */
 import { LogEvent } from '@goethe/core'
-import { EventAttributes, bytesOfBase64, bytesOfText, withTime } from '@goethe/core/internal'
+import { EventAttributes } from '@goethe/core/internal/api'
+import { withTime } from '@goethe/core/internal/format'
+import { bytesOfBase64, bytesOfText } from '@goethe/core/internal/text'
 
 export interface EventJson {
   topic: string

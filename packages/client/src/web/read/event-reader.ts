@@ -1,12 +1,12 @@
 /** Iterates over events that come from a server in batches. */
 import type { AbortSignalLike, DisposableReader, LogEvent } from '@goethe/core'
+import { abortedError } from '@goethe/core/internal/basics'
 import {
   EventIterator,
   SequenceGaps,
-  abortedError,
   readsAgainAfter,
   missedByRead,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/read'
 
 /** The events of one iteration. */
 export interface EventSource {

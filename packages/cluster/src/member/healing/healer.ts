@@ -3,7 +3,8 @@
  * the last good one, and meanwhile fetches the store of any other member (rule 13).
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { doubledMs, pause } from '@goethe/core/internal'
+import { pause } from '@goethe/core/internal/api'
+import { doubledMs } from '@goethe/core/internal/support'
 import type { MemberView } from '../../gossip/membership-view.js'
 import type { ReplicaStatus } from '../../replica/status.js'
 import type { MemberStorage } from '../member-storage.js'

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { GoetheError } from '@goethe/core'
-import { checkSelector } from '@goethe/core/internal'
+import { checkSelector } from '@goethe/core/internal/arguments'
 import { forbidden } from '../../auth/authorized-log.js'
 import { allowsSelector } from '../../grants.js'
 import type { ServerContext } from '../../server-context.js'

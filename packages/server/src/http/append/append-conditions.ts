@@ -7,7 +7,7 @@ import {
   GoetheError,
   type ReadTopics,
 } from '@goethe/core'
-import { needsAllKey } from '@goethe/core/internal'
+import { needsAllKey } from '@goethe/core/internal/api'
 import type { FastifyRequest } from 'fastify'
 import { parseEventTime } from '../parameters/position.js'
 

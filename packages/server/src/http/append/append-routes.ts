@@ -1,6 +1,6 @@
 /** Appends events: one event that is the whole body, or several events described in JSON. */
 import { GoetheError, type NewEvent } from '@goethe/core'
-import { isBytes } from '@goethe/core/internal'
+import { isBytes } from '@goethe/core/internal/support'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../../server-context.js'
 import { logOf, sendJson } from '../call/call.js'

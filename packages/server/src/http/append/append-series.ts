@@ -7,7 +7,7 @@ import {
   type Receipt,
   isGoetheError,
 } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/internal'
+import { elapsedMsOf } from '@goethe/core/internal/basics'
 
 export const seriesMax = 100
 

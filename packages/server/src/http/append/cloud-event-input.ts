@@ -2,7 +2,9 @@
 import { isUtf8 } from 'node:buffer'
 import { hash } from 'node:crypto'
 import type { NewEvent } from '@goethe/core'
-import { eventTimeArgument, futureTimeMsMax, timeMin, timeOfText } from '@goethe/core/internal'
+import { eventTimeArgument, timeMin } from '@goethe/core/internal/arguments'
+import { futureTimeMsMax } from '@goethe/core/internal/basics'
+import { timeOfText } from '@goethe/core/internal/text'
 import { type Attributes, newEventOf } from '@goethe/extensions/cloudevents'
 import { compactJson, isJson } from '@goethe/protocol/text'
 

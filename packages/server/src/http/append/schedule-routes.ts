@@ -1,6 +1,6 @@
 /** Schedules an event, removes or runs a waiting one, and lists them. */
 import type { Consistency, WaitingEvent } from '@goethe/core'
-import { listPageDefault } from '@goethe/core/internal'
+import { listPageDefault } from '@goethe/core/internal/basics'
 import type { FastifyInstance } from 'fastify'
 import type { ServerContext } from '../../server-context.js'
 import {

@@ -5,7 +5,7 @@
  */
 import { Transform } from 'node:stream'
 import { GoetheError } from '@goethe/core'
-import { busyKeysMax, labelBytesMax } from '@goethe/core/internal'
+import { busyKeysMax, labelBytesMax } from '@goethe/core/internal/basics'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { appendsForbidden, refusalOf } from '../../auth/authorized-log.js'
 import { allowsSomewhere } from '../../grants.js'

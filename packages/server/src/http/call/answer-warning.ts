@@ -1,6 +1,6 @@
 /** Tells a caller that its request has probably not done what it meant. */
 import type { FastifyReply } from 'fastify'
-import { warnOnce } from '@goethe/core/internal'
+import { warnOnce } from '@goethe/core/internal/warnings'
 
 /** The field of a JSON answer. */
 export interface Warnings {

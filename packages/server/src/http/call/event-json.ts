@@ -2,7 +2,8 @@
  * Events and receipts as JSON. Ids are text, because a JSON number would lose their last digits.
  */
 import type { LogEvent, Receipt } from '@goethe/core'
-import { type EventAttributes, carriedMs } from '@goethe/core/internal'
+import type { EventAttributes } from '@goethe/core/internal/api'
+import { carriedMs } from '@goethe/core/internal/format'
 import { base64Of, isJson, onOneLine, textOf } from '@goethe/protocol/text'
 
 /**

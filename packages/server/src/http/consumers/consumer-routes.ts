@@ -4,7 +4,9 @@
  * the acknowledgement timeout.
  */
 import { type ConsumerOptions, GoetheError, type TopicSelector, isGoetheError } from '@goethe/core'
-import { FutureStarts, checkCursorTopics, withServerDefaults } from '@goethe/core/internal'
+import { checkCursorTopics } from '@goethe/core/internal/arguments'
+import { withServerDefaults } from '@goethe/core/internal/consumer'
+import { FutureStarts } from '@goethe/core/internal/cursor'
 import { type OptionQuery, optionsFromQuery } from '@goethe/protocol/consumer-options'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { LocalPolledWorkers } from '../../consume/local-polled-workers.js'

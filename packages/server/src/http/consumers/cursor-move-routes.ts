@@ -3,7 +3,7 @@
  * with the session that it got.
  */
 import { GoetheError, type Position } from '@goethe/core'
-import { FutureStarts, wantedHold } from '@goethe/core/internal'
+import { FutureStarts, wantedHold } from '@goethe/core/internal/cursor'
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import type { ServedCursor } from '../../store/served-log.js'
 import type { ServerContext } from '../../server-context.js'

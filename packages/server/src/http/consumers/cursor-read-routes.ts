@@ -1,6 +1,6 @@
 /** Lists cursors, and tells where one is and what it has not handled. */
 import { type Consistency, GoetheError } from '@goethe/core'
-import { listPageDefault } from '@goethe/core/internal'
+import { listPageDefault } from '@goethe/core/internal/basics'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServedCursor } from '../../store/served-log.js'
 import { logOf, sendJson } from '../call/call.js'

@@ -1,6 +1,6 @@
 /** Retries, discards and replays dead letters. */
 import type { DeadLetterAction, ReplayOptions } from '@goethe/core'
-import { topicsOfCursor } from '@goethe/core/internal'
+import { topicsOfCursor } from '@goethe/core/internal/arguments'
 import type { FastifyInstance } from 'fastify'
 import { logOf, sendJson } from '../call/call.js'
 import { toJson } from '../call/event-json.js'

@@ -1,6 +1,6 @@
 /** The list of projections, and the reports that it is made of. */
 import type { EventQuery, ProjectionReport, ProjectionState, ReadTopics } from '@goethe/core'
-import { projectionStates } from '@goethe/core/internal'
+import { projectionStates } from '@goethe/core/internal/arguments'
 import type { FastifyInstance } from 'fastify'
 import { logOf, sendJson } from '../call/call.js'
 import { toJson } from '../call/event-json.js'

@@ -1,6 +1,6 @@
 /** Finds the route of a request to a handler that is mounted under a path. */
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { describeValue } from '@goethe/core/internal/arguments'
 
 /** The URL as the routes know it, or where the browser must go instead. */
 export type RouteTarget = { url: string } | { location: string }

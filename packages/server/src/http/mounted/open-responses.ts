@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream'
 import type { Clock } from '@goethe/core'
-import { startWait } from '@goethe/core/internal'
+import { startWait } from '@goethe/core/internal/api'
 
 /** The responses that a mounted handler is still writing. It must leave the application's other connections alone. */
 export class OpenResponses {

@@ -1,7 +1,7 @@
 /** Restores a body that a parser of the application has read. The routes would wait for it forever. */
 import { Readable } from 'node:stream'
 import { ArgumentError } from '@goethe/core'
-import { isBytes } from '@goethe/core/internal'
+import { isBytes } from '@goethe/core/internal/support'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Mount } from '../../server-context.js'
 import { contentTypeOf, isStoredAsUtf8 } from '../bodies/content-type.js'

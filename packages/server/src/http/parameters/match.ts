@@ -1,5 +1,5 @@
 import { type EventQuery, GoetheError } from '@goethe/core'
-import { checkQuery } from '@goethe/core/internal'
+import { checkQuery } from '@goethe/core/internal/arguments'
 import { parseExactText } from '@goethe/protocol/text'
 
 interface MatchQuery {

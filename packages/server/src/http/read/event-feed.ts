@@ -3,7 +3,9 @@
  * the text, so a slow reader costs only the memory for what is in flight to it.
  */
 import { type Clock, type LogEvent, isGoetheError } from '@goethe/core'
-import { carriedMs, textOfPeriodEvent, withHeartbeats } from '@goethe/core/internal'
+import { textOfPeriodEvent } from '@goethe/core/internal/arguments'
+import { carriedMs } from '@goethe/core/internal/format'
+import { withHeartbeats } from '@goethe/core/internal/read'
 import { type PayloadFormat, eventJson } from '../call/event-json.js'
 import { problemOf } from '../call/problem.js'
 import { type Continuity, highestIdOf } from '../../store/read-continuity.js'

@@ -1,14 +1,9 @@
 /** Sends events as one page, which most clients load as a whole. */
 import { Readable } from 'node:stream'
 import { type LogEvent, type ReadTopics, isGoetheError } from '@goethe/core'
-import {
-  type OrderedReadOptions,
-  isBefore,
-  isMissedByRead,
-  isPeriod,
-  logOrderKey,
-  textOfPeriodEvent,
-} from '@goethe/core/internal'
+import { isBefore, textOfPeriodEvent } from '@goethe/core/internal/arguments'
+import { type OrderedReadOptions, isMissedByRead, logOrderKey } from '@goethe/core/internal/read'
+import { isPeriod } from '@goethe/core/internal/time'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../../server-context.js'
 import type { Continuity } from '../../store/read-continuity.js'

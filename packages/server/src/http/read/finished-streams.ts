@@ -7,12 +7,8 @@
  * alone, a later request may get more.
  */
 import type { ReadOptions, ReadTopics } from '@goethe/core'
-import {
-  type OrderedReadOptions,
-  type ReadRange,
-  isPeriod,
-  logOrderKey,
-} from '@goethe/core/internal'
+import { type OrderedReadOptions, type ReadRange, logOrderKey } from '@goethe/core/internal/read'
+import { isPeriod } from '@goethe/core/internal/time'
 import type { ServedLog } from '../../store/served-log.js'
 
 /** A read that does not follow counts as complete once its end is this far in the past. */

@@ -7,7 +7,10 @@ import {
   type ReadTopics,
   type TopicSelector,
 } from '@goethe/core'
-import { abortedError, isPeriod, isWholeLog, logOrderKey } from '@goethe/core/internal'
+import { isWholeLog } from '@goethe/core/internal/arguments'
+import { abortedError } from '@goethe/core/internal/basics'
+import { logOrderKey } from '@goethe/core/internal/read'
+import { isPeriod } from '@goethe/core/internal/time'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { followsFromMovingStart, idBeforeFollower } from '../../store/follower-start.js'
 import { continuityOf } from '../../store/read-continuity.js'

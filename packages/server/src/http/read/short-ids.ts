@@ -3,7 +3,7 @@
  * a cursor would begin anew. Topics that do begin that early keep their short ids.
  */
 import { GoetheError } from '@goethe/core'
-import { topicsOfCursor } from '@goethe/core/internal'
+import { topicsOfCursor } from '@goethe/core/internal/arguments'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { logOf } from '../call/call.js'
 import { longIdMin } from './low-start.js'

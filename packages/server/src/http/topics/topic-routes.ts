@@ -9,15 +9,14 @@ import type {
   TrimOptions,
 } from '@goethe/core'
 import {
-  type SentTrimResult,
   isAgeText,
   isTimePosition,
-  listPageDefault,
-  removalNow,
   sentTrimPosition,
   textOfTime,
   timeArgument,
-} from '@goethe/core/internal'
+} from '@goethe/core/internal/arguments'
+import { listPageDefault } from '@goethe/core/internal/basics'
+import { type SentTrimResult, removalNow } from '@goethe/core/internal/removal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { deletion, removal, selectingOptions } from '../parameters/misplaced-options.js'
 import type { ServerContext } from '../../server-context.js'

@@ -1,0 +1,12 @@
+/** What Goethe's other packages use of `contract/support`. */
+export { allowCopies } from '../contract/support/allow-copies.js'
+export { backoffMs, doubledMs } from '../contract/support/backoff.js'
+export { BoundedCache } from '../contract/support/bounded-cache.js'
+export { BoundedMap } from '../contract/support/bounded-map.js'
+export { rejectionAtCaller } from '../contract/support/caller-stack.js'
+export { type Finding, bad, good, warning } from '../contract/support/finding.js'
+export { isBytes, isDate, isError, isMap, isPromise, isSet } from '../contract/support/kinds.js'
+export { callListeners } from '../contract/support/listeners.js'
+export { mapped } from '../contract/support/mapped.js'
+export { nextTurn } from '../contract/support/next-turn.js'
+export { Serial } from '../contract/support/serial.js'

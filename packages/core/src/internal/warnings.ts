@@ -1,0 +1,9 @@
+/** What Goethe's other packages use of `contract/warnings`. */
+export {
+  emitWarning,
+  isFirstCheck,
+  silenceWarnings,
+  warn,
+  warnOnce,
+  warningText,
+} from '../contract/warnings/warn.js'
