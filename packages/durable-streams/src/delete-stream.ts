@@ -1,6 +1,10 @@
 /**
  * Deletes streams. The events of a stream stay while forks need them. Otherwise the deletion hides
  * them at once, and `StreamCleaner` removes them.
+ *
+ * A stream's record is the last event of a second topic, its state topic. The record counts the stream's forks. A
+ * stream's `presence` is 'present', 'absent', or 'kept' if it was deleted or has expired while forks need its events.
+ * The record stores `deleted: 'kept'` after a deletion, but an expiry follows only from the time of the last use.
  */
 import { StreamChanges } from './stream-changes.js'
 import { endOf } from './stream-end.js'
@@ -62,7 +66,7 @@ export async function releaseSource(
   }
   const end = await endOf(streams.log, source)
   if (forks > 0) {
-    // Without `deleted`, this change would count as a use of an expired source.
+    // A new record counts as a use of the stream. Without `deleted`, it would bring an expired source back.
     changes.set(source, { ...record, forks, deleted: 'kept', end: offsetOf(end) })
     return []
   }

@@ -1,6 +1,8 @@
 /**
  * The time with which a leader appends scheduled events. Like retention, it goes by the clocks of most members.
- * But an event cannot be taken back, so this compares the clocks anew each time, and never relies on one alone.
+ * But an event cannot be taken back, so this compares the clocks anew each time, and relies on its own alone only
+ * if no other member is in sync. An event is due once `earliest` has reached its time. A delay counts from `latest`, so
+ * that it never ends too early.
  */
 import type { Clock, ScheduleClock } from '@goethe/core'
 import type { MemberView } from '../gossip/membership-view.js'
@@ -32,7 +34,10 @@ export class AgreedClock implements ScheduleClock {
     return clocks[Math.floor(clocks.length / 2)]
   }
 
-  /** Gossip makes other clocks seem slow, so the local one counts if it is only a little ahead. */
+  /**
+   * The median of the clocks, without members that seem to be down. Gossip makes other clocks seem slow, so the local
+   * one counts instead if it is only a little ahead.
+   */
   latest(): bigint {
     const clocks = this.#clocksOf(this.#known().members.filter(({ suspected }) => !suspected))
     const middle = clocks[Math.floor((clocks.length - 1) / 2)]!

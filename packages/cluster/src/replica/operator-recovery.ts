@@ -1,5 +1,6 @@
 /**
- * An operator's order that this member leads, even if committed entries are missing here (rule 1).
+ * An operator's order that this member leads, even if committed entries are missing here. See rule 1 in
+ * docs/internals/replication.md.
  *
  * The order is for the cluster as this member knew it. It lapses when another leader has begun an
  * epoch since, or at its deadline. Then the operator has to give it again.
@@ -10,7 +11,7 @@ export class OperatorRecovery {
   /** The highest epoch that this member knew when the order was given. */
   #epoch: number | undefined
   #complete = false
-  /** The deadline, by the driver's clock. */
+  /** The deadline, by `context.clockMs`. */
   #untilMs = -Infinity
 
   constructor(private readonly context: Pick<Context, 'clockMs' | 'facts'>) {}

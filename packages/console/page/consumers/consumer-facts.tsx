@@ -30,7 +30,7 @@ function reasonOf(cursor: Cursor, work: WorkWithBacklog | undefined): string | u
   if (work === undefined || cursor.waiting === 0) return undefined
   const { limit } = work
   if (limit && limit.running >= (limit.concurrency ?? Infinity))
-    return `Jobs wait, because all places of the limit ${limit.name} are in use.`
+    return `Jobs wait, because all slots of the limit ${limit.name} are in use.`
   if (!troublesOf(cursor).includes('stalled')) return undefined
   return 'No job has ended for five minutes, although a worker is connected. A rate may be used up, or the jobs may wait for a delayed one in their order.'
 }

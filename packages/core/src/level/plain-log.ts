@@ -3,7 +3,7 @@
  * contract says what each method promises.
  *
  * It knows nothing of consumers, schedules, retention or backups. `EventLog` attaches those as plugins. Only that class
- * opens a store, because a stored retention or schedule must never be ignored.
+ * opens a store and constructs this one, because a stored retention or schedule must never be ignored.
  */
 import type { EventLogApi } from '../contract/api/api.js'
 import type {
@@ -74,6 +74,7 @@ export class PlainLog {
   readonly hooks = new Hooks()
   readonly state: LogState
   readonly writing: LogWriting
+  /** Its `byTime.byId`, from `id-reads.ts`, passes reads and seeks on to its `readers`. */
   readonly reading: LogReading
   readonly cursorContext: CursorContext
   readonly cursorOwner: CursorOwner

@@ -1,7 +1,9 @@
 /**
- * Checks only the fields and types of a value, and ignores rules such as a minimum length. A schema gives no output for
- * data that breaks a rule, so it hides the fields that it would add or convert. Its Standard JSON Schema still names
- * all fields and their types.
+ * Checks only the fields and types of a value, and ignores rules such as a minimum length.
+ *
+ * `OutputCheck` needs this for a stored event that breaks a rule of today's schema. The schema then returns only its
+ * issues and no value, so nothing shows whether it would also have added a default or converted a field. Its Standard
+ * JSON Schema still names all fields and their types, and the stored value must have those to be safe to return.
  */
 import type { StandardJSONSchemaV1, StandardSchemaV1 } from '@standard-schema/spec'
 import { valueAt } from './data-fields.js'
@@ -38,7 +40,10 @@ const libraryOptions = { unrepresentable: 'any', fallback: ({ base }: { base: un
 
 const kindsBeyondJson = new Set(['Date', 'bigint', 'Map', 'Set', 'Uint8Array'])
 
-/** Returns nothing if the value has all fields and types that the schema declares. */
+/**
+ * Returns no issue if the value has all fields and types that the schema declares. Where the schema declares no type, a
+ * JSON value gets an issue, because the schema might convert it.
+ */
 export type ShapeTest = (value: unknown) => Issue[]
 
 export function shapeTestOf(schema: StandardSchemaV1): ShapeTest {
@@ -86,7 +91,11 @@ function mismatchesOf(value: unknown, shape: Shape, context: Context): Issue[] {
   })
 }
 
-/** A list of allowed values is a rule, unless it tells two members of the union apart. */
+/**
+ * A list of allowed values is a rule, and so is ignored, unless it tells two members of the union apart. For example,
+ * with the members `{ kind: 'card', number }` and `{ kind: 'cash' }`, the value `{ kind: 'card' }` must not pass as the
+ * second one: its `kind` rules that member out.
+ */
 function fitsUnion(value: unknown, shapes: readonly Shape[], context: Context): boolean {
   const members = shapes.map((shape) => {
     const choices: Choices = new Map()

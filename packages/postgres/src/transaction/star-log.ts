@@ -1,4 +1,7 @@
-/** Looks up the names with a '*' within a transaction, because the log's pool may have no free connection. */
+/**
+ * A name such as 'order-*' is no pattern, so the log refuses it unless a topic or a scheduled event has that very name.
+ * This file makes those lookups within a transaction, because the log's pool may have no free connection.
+ */
 import { topicNotFoundError, waitingPageBytesMax } from '@goethe/core/internal/basics'
 import type { StarLog } from '@goethe/core/internal/read'
 
@@ -15,6 +18,7 @@ export function starLogOf(
       if (first !== topic) throw topicNotFoundError(topic)
     },
     async scheduled(topic, { limit }) {
+      // The list begins after a time and a number, and these come before all scheduled events.
       const request = { topic, limit, bytesMax: waitingPageBytesMax, afterMs: -1, afterNumber: 0 }
       return (await ask<{ events: unknown[] }>('list_waiting', request)).events
     },

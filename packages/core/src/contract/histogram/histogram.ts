@@ -15,7 +15,7 @@ import { msOfTime, nanosecondsPerMs, roundDown } from '../clock.js'
 import { type BucketGrid, evenGrid, gridOf } from './bucket-grid.js'
 import { timeMin } from '../arguments/time-range.js'
 
-/** The offset of a zone takes microseconds to look up, so one run has at most this many buckets. */
+/** The offset of a zone takes microseconds to look up, so one run has about this many buckets. */
 const runBucketsMax = 2048
 
 /** The events with `from <= time < to`, and their buckets. Both times may be before 1970. */

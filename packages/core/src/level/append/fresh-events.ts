@@ -30,6 +30,7 @@ export class FreshEvents {
     selector,
     query,
   }: CheckedConflict): { topic: string; type: string | undefined } | undefined {
+    // A dead letter repeats the type and the tags of its original, so it does not count where its original is selected.
     const found = this.#candidates(query).find(
       ({ topic, attributes }) =>
         (selector.type === 'topic' ? selector.topic === topic : selector.matches(topic)) &&
@@ -39,7 +40,7 @@ export class FreshEvents {
     return found && { topic: found.topic, type: found.attributes?.type }
   }
 
-  /** Includes every event that matches the query. */
+  /** Includes every event that matches. Each item of a query has a tag or a type; only a large query has a `tree`. */
   #candidates(query: CheckedConflict['query']): FreshEvent[] {
     if (query === undefined || query.tree !== undefined) return this.#all
     return query.items.flatMap(({ types, tags }) => {
