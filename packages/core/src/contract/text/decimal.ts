@@ -1,5 +1,5 @@
 /**
- * Multiplies a decimal text by a unit and rounds to the nearest integer: `1.5` of 1000 is 1500.
+ * Multiplies a decimal text without a sign by a unit and rounds to the nearest integer: `1.5` of 1000 is 1500.
  * Exact, unlike floating-point numbers.
  */
 export function timesUnit(decimal: string, unit: number): bigint {
