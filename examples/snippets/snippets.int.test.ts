@@ -33,6 +33,7 @@ const pages = [
   'docs/4-deploy/server.md',
   'docs/5-operate/backup.md',
   'docs/2-build/events.md',
+  'docs/2-build/retention.md',
   'docs/2-build/cursors.md',
   'docs/2-build/opening.md',
   'docs/2-build/erasure.md',

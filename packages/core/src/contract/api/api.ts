@@ -333,7 +333,7 @@ export interface EventLogApi extends RetryApi {
    * @throws GOETHE_TOPIC_NOT_FOUND if the topic does not exist.
    * @throws The errors of `append` if the log is not writable.
    * @see {@link EventLogApi.setRetention}
-   * @see `goethe/docs/2-build/events.md#delete-old-events-trims-and-retention`
+   * @see `goethe/docs/2-build/retention.md#trim-old-events`
    */
   trim(topic: string, options: TrimOptions): Promise<TrimResult>
   /**
@@ -376,7 +376,7 @@ export interface EventLogApi extends RetryApi {
    *
    * @throws The errors of `append` if the log is not writable.
    * @see {@link Retention}, {@link EventLogApi.trim}
-   * @see `goethe/docs/2-build/events.md#delete-old-events-trims-and-retention`
+   * @see `goethe/docs/2-build/retention.md#set-a-retention`
    */
   setRetention(topic: string, retention: Retention | null): Promise<void>
   /**
@@ -393,7 +393,7 @@ export interface EventLogApi extends RetryApi {
    * @throws GOETHE_CONFLICT if a condition does not hold, and while the topic has unhandled replays of dead letters.
    * @throws The errors of `trim`.
    * @see {@link DeleteTopicOptions}, {@link EventLogApi.trim}
-   * @see `goethe/docs/2-build/events.md#delete-old-events-trims-and-retention`
+   * @see `goethe/docs/2-build/retention.md#delete-a-topic`
    */
   deleteTopic(topic: string, options?: DeleteTopicArgument): Promise<void>
   /**

@@ -24,7 +24,7 @@ import { ExpiryRun } from './expiry-run.js'
  * @throws GOETHE_CORRUPT or GOETHE_FORBIDDEN for single topics, after it has expired the others.
  * @throws GOETHE_ABORTED, and the other errors of `trim` and `deleteTopic`, which end the run.
  * @see {@link ExpireOptions}
- * @see `goethe/docs/2-build/events.md#expire-topics-by-prefix`
+ * @see `goethe/docs/2-build/retention.md#expire-topics-by-prefix`
  */
 export async function expireTopics(
   log: ExpiryLog,
