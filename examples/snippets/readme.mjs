@@ -2,8 +2,11 @@ import { openLog } from 'goethe'
 
 const log = await openLog('./my-log')
 await log.append('orders', [{ data: 'Faust' }, { data: 'Egmont' }])
-// An event keeps its own time, however late it arrives.
-await log.append('orders', { data: 'Stella' }, { time: '2019-05-03' })
+
+// An event can have its own time, however late it arrives, and a key against duplicates.
+const late = { data: 'Stella', time: '2019-05-03', key: 'order-17' }
+await log.append('orders', late)
+await log.append('orders', late) // stores nothing, because the topic has this key
 
 // Read a period, or seek the event that is nearest to a time.
 const may = await log.read('orders', { since: '2019-05', until: '2019-06' }).toArray()
@@ -11,7 +14,7 @@ console.log(may.map(({ data }) => data)) //=> [ 'Stella' ]
 const nearest = await log.seek('orders', '-1h', { nearest: 'closest' })
 console.log(nearest?.data) //=> Faust
 
-// A cursor continues after its last commit. A second run appends again, and gets Egmont.
+// A cursor continues after its last commit. So if you run this again, it gets Egmont.
 const cursor = log.cursor('orders', 'billing')
 for await (const event of cursor.read({ limit: 1 })) {
   console.log(event.data) //=> Faust
