@@ -4,7 +4,14 @@ import { basename, dirname, resolve } from 'node:path'
 import ts from 'typescript'
 
 /** Only our own packages use the members that have these types. An export would promise them to programs. */
-const internal = new Set(['Attendance', 'CheckedQuery', 'EventIndex', 'EventRange', 'RunData'])
+const internal = new Set([
+  'Attendance',
+  'CheckedQuery',
+  'EventIndex',
+  'EventRange',
+  'RemoteLog',
+  'RunData',
+])
 
 /**
  * Returns the types that an entry point uses but does not export, each as `FILE: TYPE, used by NAME`.
