@@ -26,7 +26,10 @@ const endTimeoutMs = 5000
 export class ReadStream {
   readonly #call: ClientDuplexStream<messages.ReadRequest, ReadMessage>
   readonly #clock: Clock
-  /** True once the server's headers have said that it ends a read when its request ends. A gateway may drop them. */
+  /**
+   * True if the headers of an earlier call have said that the server ends a read when its request ends. A gateway may
+   * drop them.
+   */
   readonly #endsReads: boolean
   #error: Error | undefined
   #isOver = false

@@ -45,6 +45,7 @@ export function App(): JSX.Element {
     document.title = [...parts.slice(1), 'Goethe'].join(' – ')
   }, [parts])
   const hasWorkflows = Boolean(useJournals(user && section)?.length) || section === 'workflows'
+  // `isMounted` means that the console runs within an application, whose login identifies the user.
   const hidden = [
     isInPostgres.use() ? 'cluster' : 'database',
     user?.isMounted && 'cluster',

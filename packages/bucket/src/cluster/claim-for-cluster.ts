@@ -2,6 +2,11 @@
  * Makes a cluster's leader the writer of the bucket. It restores a cluster that has no log, or finds where the bucket's
  * copy ends. Then it *claims* the bucket: it appends a link, one of the numbered uploads that form the bucket's chain,
  * which fences the previous writer. The result is a `Shipper`, which does the uploads.
+ *
+ * A position is an entry (`lsn`) of the cluster's journal. It `isOwed` if the bucket lacks entries up to it, which only
+ * a checkpoint, a full copy, can supply. `link.gap` is the number of the last link before which writes are missing, and
+ * `reached.gap` is the last such gap that the reader's copy has filled. `epochOfWriter` is undefined for a link that no
+ * leader of this cluster has written.
  */
 import type { EpochNames, LeaderJournal } from '@goethe/core/internal/level'
 import { anotherLog } from '../directory/log-directory.js'
@@ -61,6 +66,7 @@ export async function restoreAndClaim(
   const first = await firstLink(bucket)
   if (first === undefined && !(await journal.isEmpty()))
     throw unusable(bucket.url, 'it has no log, but the cluster has begun to restore one')
+  // An unfinished restore has left a mark in the store, which names the link that it has reached.
   const marked = await target.load()
   if (marked !== undefined && marked.link.chain !== first?.chain) throw anotherLog(bucket.url)
   const reader = new ChainReader(bucket, target, { reached: marked, onProgress })
@@ -72,6 +78,7 @@ export async function restoreAndClaim(
   if (first?.log !== undefined && (await source.logId()) === undefined)
     throw unusable(bucket.url, 'it has no complete copy of a log yet')
   const last = reader.reached?.link
+  // A foreign writer has refused this cluster, and has not released the bucket since. So refuse the claim.
   // Otherwise a cluster with a wrong setting would wait for the first silence of that writer, and then fence it.
   if (
     wasRefused &&
@@ -123,6 +130,7 @@ export async function continueAndClaim(
     Promise.reject(
       bucketError('GOETHE_FENCED', `Another writer has changed the bucket ${bucket.url}`),
     )
+  // This reader only checks new links. One that it would have to apply comes from another writer.
   const target: Target = { adopts: (link) => Boolean(check(link)), apply: moved, replace: moved }
   const reached = link && { link, gap: check(link).isOwed ? 0 : link.gap }
   const reader = new ChainReader(bucket, target, { reached })
@@ -150,6 +158,7 @@ async function claimAt(
     knownUntil: () => settings.bucket.now() - lead.ageMs,
     positionOf({ kind, opensGap }, last) {
       if (kind === 'claim') return current()
+      // `renewedAt` is the position of the snapshot whose checkpoint is to fill the new gap.
       return opensGap ? { ...source.renewedAt, isOwed: true } : last!.position
     },
   })

@@ -5,6 +5,9 @@
  *
  * A *turn* is the time for which one opening of the directory is the bucket's writer. It has a random token, which its
  * links carry. A position counts *groups*, the batches that the store writes to its files together.
+ *
+ * A *checkpoint* is a full copy of the log in the bucket. A *gap* is a range of writes that no link has, and is named
+ * by the number of the link after it. A write with `replaces` tells the store that the key may have had a large value.
  */
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
@@ -42,6 +45,7 @@ export class LogDirectory implements Target {
   readonly upload: UploadPosition
   /** True once a log reads from the database. */
   isLive = false
+  /** True if the directory has writes that only a checkpoint can give to the bucket. */
   needsCheckpoint = false
   /** The bucket has the directory's own writes up to here. */
   position!: Position
@@ -79,10 +83,13 @@ export class LogDirectory implements Target {
     const { position, isLapsed, isIncomplete } = this.upload.state!
     const { reached, needsCheckpoint, isMixed } = this.note!
     this.position = position
+    // A position has lapsed if the store has given up the groups after it, so no link can ship them.
     this.needsCheckpoint = needsCheckpoint || isLapsed === true
     this.#isFollowing = isIncomplete === true
     if (isMixed) return undefined
     await this.logId()
+    // Each downloaded batch stores its link as a receipt. After a crash, that may be ahead of the note; the later one
+    // wins.
     const received = JSON.parse((await this.upload.receipt()) ?? 'null') as Reached | null
     if (received === null || reached === undefined) return received ?? reached
     return (received.gap - reached.gap || received.link.number - reached.link.number) > 0
@@ -118,6 +125,8 @@ export class LogDirectory implements Target {
         ? anotherRestore(this.#level.location)
         : anotherLog(this.#url)
     if (this.#isFollowing || !this.hasWritten(link)) return false
+    // Such a link has no writes. If it begins a checkpoint that this directory still owes, the reader must not load
+    // that over it.
     if (link.kind !== 'data') return this.needsCheckpoint
     if (link.position === undefined) return false
     const position = link.position as Position
@@ -162,6 +171,10 @@ export class LogDirectory implements Target {
     await this.#write(batch, reached)
   }
 
+  /**
+   * Makes the directory equal to a checkpoint. Before a log is open, it writes part by part. A live replica gathers all
+   * differences into one batch, so that its readers never see a mixture.
+   */
   async replace(
     parts: AsyncIterable<readonly Operation[]>,
     reached: Reached | undefined,
@@ -201,6 +214,8 @@ export class LogDirectory implements Target {
 
   async #hasWritesAfter(position: Position): Promise<boolean> {
     if (this.needsCheckpoint) return true
+    // Packs stay local, so they do not count. `endOfCopies` is undefined if any other own write may follow the
+    // position.
     const isShipped = ({ key }: Operation): boolean => !isPackKey(textOfKey(key))
     return (await this.upload.endOfCopies(position, (batch) => batch.some(isShipped))) === undefined
   }

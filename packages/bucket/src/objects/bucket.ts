@@ -34,7 +34,7 @@ export class BucketDamage extends GoetheError {
 export class Bucket {
   readonly url: string
   readonly clock: Clock
-  /** See `ObjectStore.versions`. */
+  /** Lists and deletes old versions of objects. Undefined if a deletion never leaves a version behind. */
   readonly versions: VersionStore | undefined
   readonly #objects: ObjectStore
   readonly #time: BucketTime
@@ -56,12 +56,12 @@ export class Bucket {
     }
   }
 
-  /** See `ObjectStore.onReplaced`. */
+  /** Calls back when the object store goes on in another place, such as a copy of its directory. */
   whenReplaced(listener: () => void): void {
     this.#objects.onReplaced = listener
   }
 
-  /** See `BucketTime`. */
+  /** The time of this machine in UNIX milliseconds, corrected by the bucket's clock. */
   now(): number {
     return this.#time.now()
   }
@@ -78,6 +78,7 @@ export class Bucket {
   /** Compares the clocks again if that of this machine has jumped. Never rejects. */
   async checkTime(): Promise<void> {
     if (!this.#time.hasJumped) return
+    // A listing carries the bucket's time. Its objects do not matter here.
     const compare = () => this.#time.compare(() => this.#objects.list('scratch/'))
     await this.within(pauseMsMax, compare).catch(() => undefined)
   }

@@ -22,7 +22,9 @@ export interface SigningKeys {
 
 /** Why a source has no credentials. Unlike the other errors of a source, it is known to have no secret. */
 export class NoCredentials extends Error {
+  /** True if the failure may be transient, so that the request is worth a retry. */
   readonly mayPass: boolean
+  /** True if the reason names the remedy. */
   readonly hasAdvice: boolean
 
   constructor(reason: string, { mayPass = false, hasAdvice = false } = {}) {

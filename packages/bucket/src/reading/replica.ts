@@ -1,6 +1,8 @@
 /**
  * Keeps a read-only log up to date with a bucket, by polling for the next links, which are the writer's numbered
  * uploads. It mostly asks for them by name, which is cheap, and lists them only if some may have been deleted.
+ *
+ * A *checkpoint* is a full copy of the log, from which a restore can begin.
  */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal/support'
@@ -22,6 +24,7 @@ export class Replica implements LogBucket {
   readonly #remember: () => Promise<void>
   readonly #jobs: Jobs
   readonly #lock = new Serial()
+  /** When the last poll began after which the replica had all writes that the bucket knew of. */
   #completeAt: Moment
   #listedAt: Moment
   #polls = 0
@@ -92,6 +95,7 @@ export class Replica implements LogBucket {
     await this.#lock.settled()
   }
 
+  /** One poll. With `lists`, it lists the links at once. Otherwise it first asks for the next ones by name. */
   #follow(lists: boolean): Promise<void> {
     const { bucket } = this.#settings
     return this.#lock.run(async () => {
@@ -111,6 +115,7 @@ export class Replica implements LogBucket {
       }
       if (this.#reader.reached !== before) await this.#remember()
       const { link, gap } = this.#reader.reached!
+      // If the last link names a later gap, the writer has writes that only its next checkpoint will bring.
       if (link.gap === gap) this.#completeAt = begun
       if (!lists) return
       await this.#noteCheckpoints()

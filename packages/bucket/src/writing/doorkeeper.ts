@@ -3,6 +3,11 @@
  * replaces it with the response. One poll is called a *look*. It has its own timer and its own requests, so no upload
  * and no backoff delays a response. The same looks tell the writer that it was replaced, or that the bucket has lost
  * its objects.
+ *
+ * The object is either a request, whose `to` is the token of the writer that it asks, or the mark of a `writer`,
+ * perhaps with a response. The writer looks every `knockMs`. A newcomer waits `silenceMs` for a response, plus the
+ * writer's `patienceMs`, and may then take over. A *stall* is a time in which this process did not run, so that it may
+ * have missed a request.
  */
 import { randomUUID } from 'node:crypto'
 import { type GoetheError, isGoetheError } from '@goethe/core'
@@ -44,6 +49,7 @@ export class Doorkeeper {
   #stallLooksLeft = 0
   /** How much longer than usual the bucket tells newcomers to wait, because requests are slow. */
   #patienceMs = 0
+  /** True if the last look has failed only after a long wait. The next one would not tell soon either. */
   #isHanging = false
   #looking: Promise<void> | undefined
   #cancelNext: (() => void) | undefined
@@ -138,6 +144,8 @@ export class Doorkeeper {
       tookMs < silenceMs / 5 ? undefined : silenceMs * Math.ceil((5 * tookMs) / silenceMs)
     if (patienceMs === undefined) this.#patienceMs = 0
     let mark: Knock = { id: randomUUID(), writer: token, patienceMs }
+    // Respond to a request for this writer, and keep an own mark. A missing or foreign mark is suspicious after the
+    // first look, unlike a request for another writer. Each of these three gets a new mark.
     if (found?.to === token) {
       const answer = this.#host.answer(found)
       mark = { id: found.id, writer: token, patienceMs, answer }
@@ -147,6 +155,7 @@ export class Doorkeeper {
     if (mark !== found) await objects.put(names.knock, seal(mark).bytes)
     this.#patienceMs = patienceMs ?? 0
     const isUnchanged = mark === found && mark.id === this.#checked
+    // `checkTurn` rejects with GOETHE_FENCED if another writer has claimed the bucket.
     if (!isUnchanged) await this.#chain.checkTurn(objects)
     this.#checked = mark.id
   }
@@ -156,6 +165,7 @@ export class Doorkeeper {
     return (this.#activeAt = this.#settings.bucket.moment())
   }
 
+  /** True if a newcomer that knocked at that moment is about to stop waiting. The factors leave a margin. */
   #isLongAgo(moment: Moment): boolean {
     return (
       this.#settings.bucket.ageMs(moment) > 0.8 * this.#settings.silenceMs + this.#patienceMs / 2

@@ -80,6 +80,7 @@ export async function tellBadRowFiles(
     return notes.line('To get such rows as a file that you can correct, pass --bad-rows-file FILE')
   }
   const options = command.opts<EventOptions>()
+  // Such a rule tells the two passes of a repeated hour apart by the order of all rows, which the file lacks.
   if (goesByOrder(options.repeatedHour)) {
     await notes.line(
       'The order of the bad rows alone does not show the pass of a time that the clocks show twice. Add such rows separately, with --repeated-hour earlier or later',

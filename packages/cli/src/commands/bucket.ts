@@ -109,10 +109,12 @@ async function describe(
   if (found.endsAtGap) await output.line(gapNote)
 }
 
+/** In a cluster, only the leader uploads. So if this member reports no bucket, it asks the leader. */
 async function bucketOfServer(place: ServerPlace): Promise<ServerStatus['bucket']> {
   await using client = await openServer(place)
   const serverBucket = (await client.status()).bucket
   const cluster = serverBucket === undefined ? await clusterOf(client) : undefined
+  // A result with `state` is no status, but a finding that the member could not report one.
   return cluster === undefined || 'state' in cluster
     ? serverBucket
     : await leaderBucket(cluster, place)

@@ -128,6 +128,7 @@ async function deleteConsumer(
 
 /** The first and the last event of a topic need not be its oldest and its youngest. */
 async function periodText(log: EventLogApi, topic: string): Promise<string> {
+  // With `since`, a read is sorted by time. `expired` includes stored events that exceed the age of the retention.
   const period = { since: timeMin, limit: 1, expired: true }
   const [oldest] = await log.read(topic, period).toArray()
   const [youngest] = await log.read(topic, { reverse: true, ...period }).toArray()

@@ -72,6 +72,8 @@ async function* space(directory: string): AsyncGenerator<Finding> {
 
 async function* examineContent(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
   const { isShared, otherUserError } = await import('@goethe/server/store')
+  // As root, opening the directory would lock its user out. A shared one is reached through the process that has it
+  // open.
   const refusal = otherUserError(directory, { evenIfEmpty: true })
   if (refusal !== undefined) {
     if (isShared(directory)) yield* examineSharedLog(directory, signal)

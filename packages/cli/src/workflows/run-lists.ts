@@ -12,7 +12,9 @@ export interface ListOptions extends LogCommandOptions {
   state?: RunStateName | 'queued'
   workflow?: string
   tag?: string
+  /** Only the stopped runs that have undos left. */
   owing?: true
+  /** Only the runs that wait because no worker has code that fits them. Their state is `running`. */
   held?: true
   limit?: number
   yes?: true
@@ -99,6 +101,7 @@ async function failedRuns(
   let children = 0
   let undone = 0
   for await (const run of listed(shell, runs, { ...options, state: 'failed' })) {
+    // A run that has undone its work cannot be retried, and neither can one with a redacted event (`isErased`).
     if (run.isUndone) undone++
     else if (run.parent !== undefined && !run.isUndoing) children++
     else if (!run.isErased) ids.push(run.id)

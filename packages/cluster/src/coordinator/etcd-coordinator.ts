@@ -94,11 +94,13 @@ export class EtcdCoordinator implements Coordinator {
     })
     try {
       const { succeeded, header } = await this.#client.call(transaction, request)
+      // etcd keeps every revision of the key, so the history compacts old ones now and then.
       if (succeeded) void this.#history.written(header?.revision ?? 0n)
       return succeeded
         ? { outcome: 'changed', token: `${header?.revision}` }
         : { outcome: 'refused' }
     } catch (error) {
+      // `isCertain` means that etcd has not executed the request, and never will.
       const { isCertain, error: cause } = error as EtcdFailure
       return { outcome: isCertain ? 'failed' : 'unknown', cause }
     }

@@ -187,6 +187,7 @@ class ListWatch<Followed extends KubernetesObject> {
       if (type === 'ERROR') {
         if (isChanged) this.#report()
         const { code } = object as { code?: number }
+        // 410 Gone: the server no longer has the changes since the version of the list, so a new list is due.
         return code === 410 ? { end: 'expired' } : this.#refused(code ?? 500, object)
       }
       this.#failures = 0

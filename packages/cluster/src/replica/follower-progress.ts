@@ -104,6 +104,7 @@ export class FollowerProgress {
     this.#reportedBefore = this.#reportedBy
     this.#reportedBy = incarnation
     const toLsn = Math.max(this.heldLsn, dueLsn)
+    // This is the lower of the two. It is a rule so that the simulation can break it.
     const remainingLsn = rules.heldAnew(toLsn, lastLsn)
     this.heldLsn = Math.min(this.heldLsn, remainingLsn)
     this.flushedLsn = Math.min(this.flushedLsn, remainingLsn)
@@ -161,6 +162,8 @@ export class FollowerProgress {
     while (this.#inFlight.length > 0 && this.#inFlight[0]!.toLsn <= ack.durableLsn) {
       this.#inFlightBytes -= this.#inFlight.shift()!.bytes
     }
+    // Unless the follower has received exactly what was sent, continue after its last entry: if it has got further, has
+    // reported a `gap` before a message, or has lacked the rest for too long.
     if (this.nextLsn === undefined || ack.receivedLsn + 1 === this.nextLsn) return
     const lost = ack.gap || nowMs - this.#lastShippedMs > resendMs
     if (lost || ack.receivedLsn >= this.nextLsn) this.settled(ack.receivedLsn)

@@ -5,6 +5,12 @@
  * It sends entries to all followers, and commits what the whole *in-sync set* holds (rule 4). These are the stores that
  * have every committed entry. It maintains that set in the *record*, which a coordinator such as etcd keeps (rules 5
  * and 6). An `lsn` is the number of an entry. The rules are in docs/internals/replication.md.
+ *
+ * A follower first *reconciles*: it reports the end of its journal, and learns whether to go on, to truncate or to take
+ * a snapshot. A *proposal* is a write of a client. A *confirmation* proves for a linearizable read that this member
+ * still leads: heartbeats carry a rising number, which all needed followers must repeat. `set.needed` has the stores
+ * that a commit waits for, also those of a change of the record whose outcome is open. `membership.coordinate()` sends
+ * the next such change, if one is due.
  */
 import { assert } from '@goethe/core/internal/basics'
 import type { VersionedRecord } from '../coordinator/coordinator.js'
@@ -86,6 +92,8 @@ export class Leader {
     const reason = this.membership.whyNotWritable()
     if (reason !== undefined) {
       const { handingOver, handsOverLong } = this.membership
+      // During a short handover, the proposal waits. It is then refused in a way that sends its client to the next
+      // leader.
       const soon = handingOver && !handsOverLong && this.#leading
       if (soon && this.#deferred.add(proposal, bytes)) return
       const refusal: Refusal = { code: 'UNAVAILABLE', reason }
@@ -146,6 +154,7 @@ export class Leader {
    */
   commit(): void {
     const { journal, applier, options, self } = this.context
+    // Nothing commits while the stored record may have fewer in-sync stores than the cluster requires.
     if (!this.set.large) return
     const followerLsns = this.set.needed
       .filter(({ storeId }) => storeId !== self.storeId)
@@ -199,6 +208,7 @@ export class Leader {
     const last = { lsn: lastLsn, epoch: lastEpoch }
     const { storeIds, lsn } = this.#initialSet
     const dueLsn = storeIds.has(follower.sender.storeId) ? lsn : 0
+    // `presents` is true if the follower's disk has lost entries, which may cost it its place in the in-sync set.
     if (follower.presents(lastLsn, dueLsn, options.rules)) this.membership.coordinate()
     const answer = options.rules.reconcile(journal.history, last)
     this.send(follower.sender, { type: 'reconciled', request, answer })
@@ -291,6 +301,10 @@ export class Leader {
     }
   }
 
+  /**
+   * Trims what all needed stores have flushed, but spares the latest entries for members that may come back. The spare
+   * ones are limited in number, bytes and age.
+   */
   #trim(): void {
     const { applier, journal, options, self } = this.context
     const flushed = this.set.needed.map(({ storeId }) =>

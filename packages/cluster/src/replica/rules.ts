@@ -6,6 +6,11 @@
  * - A *store* is one member's copy of the data. The *in-sync set* has the stores that hold every committed entry.
  * - An `lsn` is the number of an entry in the journal. `markLsn` is that of the first entry of the leader's epoch.
  * - `peersVirgin` says that no other member has ever belonged to a cluster.
+ *
+ * The *facts* are what a member has promised on disk: the highest epoch that it has seen, its own open attempt to lead,
+ * and an epoch that it has granted to a configured leader. A *ticket* numbers a write of them. A *token* is the version
+ * of the record, which a compare-and-set names. A *question* is a number that heartbeats carry and followers repeat,
+ * which confirms the leader for a linearizable read.
  */
 import type { ChangeOutcome } from '../coordinator/coordinator.js'
 import type { ClusterRecord, Leader, MemberStore } from '../record.js'
@@ -131,6 +136,7 @@ export const rules: Rules = {
   isWritten: (found, written) => written.some((record) => isSame(record, found)),
   outcome: (outcome) => outcome,
   reconcile(leader, last) {
+    // The leader's last entry that is not of a later epoch; undefined if all such entries were trimmed.
     const end = leader.endOf(last.epoch)
     if (end === undefined) return { type: 'snapshot' }
     if (end.epoch < last.epoch || end.lsn < last.lsn) return { type: 'truncate', ...end }

@@ -53,6 +53,7 @@ export class ClusterOperations {
     )
   }
 
+  /** `epoch` is the leadership that the caller wants to end. It resolves once another member leads. */
   async handOver(epoch: number, { to, waitMs = timeoutMs }: HandOverOptions = {}): Promise<void> {
     const member = this.#member()
     const { replica } = member.status
@@ -70,6 +71,7 @@ export class ClusterOperations {
     if (problem !== undefined) throw invalidArgument(problem)
     member.handOver(to)
     const after = (): Member['status']['replica'] => this.#member().status.replica
+    // Either a later epoch has a leader, or this member has stopped the handover and leads on.
     const isOver = (): boolean => {
       const { epoch: next, leader, handsOver, role } = after()
       return next > epoch ? leader !== undefined : role === 'leader' && !handsOver
@@ -161,6 +163,7 @@ export class ClusterOperations {
     throw notYet(`The cluster record does not have the new number ${minInSync} yet; retry later`)
   }
 
+  /** Makes this member the leader at the operator's request. It refuses while the member hears another leader. */
   async recover(): Promise<void> {
     const member = this.#member()
     const { role, epoch, leader, hearsLeader, problem, namedLeader, mayRecover } =

@@ -1,4 +1,9 @@
-/** A connection that a peer has opened, including its handshake. */
+/**
+ * A connection that a peer has opened, including its handshake.
+ *
+ * The peer sends `hello` and gets one back. It then sends `proof`, and gets this member's proof. The clusters are
+ * compared only after that. A member that learns its cluster's id later sends it in a frame `cluster`.
+ */
 import type { Socket } from 'node:net'
 import { type FrameKind, FrameError } from './frame.js'
 import { FrameConnection } from './frame-connection.js'
@@ -80,7 +85,7 @@ export class AcceptedConnection {
     return this.#connection.send(kind, parts)
   }
 
-  /** See `FrameConnection`. */
+  /** Resolves when at most `aheadBytes` wait to be sent, or when the connection has ended. */
   drained(aheadBytes: number): Promise<void> {
     return this.#connection.drained(aheadBytes)
   }

@@ -164,6 +164,7 @@ export class FrameConnection {
     if (this.#ended) return
     this.#silentPeriods = 0
     try {
+      // `push` returns true if no frame's body is a view of these bytes, so their memory can be freed at once.
       if (this.#reader.push(bytes)) releaseBytes(bytes)
     } catch (error) {
       if (!(error instanceof FrameError)) throw error

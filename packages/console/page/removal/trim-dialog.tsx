@@ -41,6 +41,7 @@ export function TrimDialog({ topic }: { topic: string }): JSX.Element {
   const position = parsed && 'value' in parsed ? parsed.value : undefined
   const preview = usePreview(position, (end, options) => previewTrim(topic, end, options))
   const { result, problem } = preview
+  // If the preview has failed, the user may still trim, up to a position that reaches no later event.
   const uncounted = useAnswer(problem === undefined ? undefined : position, { load: fixedPosition })
   const before = result ? endOf(result) : uncounted.result
   const holder = result?.heldBy

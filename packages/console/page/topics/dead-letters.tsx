@@ -34,6 +34,8 @@ export function DeadLetters({
 }: DeadLettersProps): JSX.Element | null {
   const isDeadLetterTopic = useHasLetters(topic, version)
   const settled = useSettledLetters(isDeadLetterTopic ? topic : undefined)
+  // The page begins at the sequence in the address. Its search moves on from there while reads find no open letter.
+  // `settled.firstOpen` is the first sequence, from a given one on, that is neither retried nor discarded.
   const begin = numberIn(route.use().query['letters']) ?? 1
   const setBegin = (sequence: number): void => {
     changeQuery({ letters: sequence === 1 ? undefined : String(sequence) })
@@ -53,6 +55,7 @@ export function DeadLetters({
       ? []
       : { event, origin }
   })
+  // `unread` is the last event of this read, if more follow. `later` is the sequence at which the next page begins.
   const unread = letters.result?.next && letters.result.events.at(-1)
   const later = waiting[pageSize]?.event.sequence ?? (unread ? unread.sequence + 1 : undefined)
   // Other events of the topic may fill a whole read.

@@ -60,6 +60,7 @@ export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
 function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
   const { id, parent, error, heldBecause } = run
   const isHeld = heldBecause !== undefined
+  // `force` applies to a held run, to a failed one that ran operations after its failure, and to some stopped ones.
   // A parent cannot skip the undo of its child, so its error names no operation.
   const mayForce =
     error?.name !== 'Stopped'

@@ -74,7 +74,9 @@ export class PlainLog {
   readonly hooks = new Hooks()
   readonly state: LogState
   readonly writing: LogWriting
-  /** Its `byTime.byId`, from `id-reads.ts`, passes reads and seeks on to its `readers`. */
+  /**
+   * Reads by time are in `byTime`. Its `byId`, from `id-reads.ts`, passes the other reads and seeks on to `readers`.
+   */
   readonly reading: LogReading
   readonly cursorContext: CursorContext
   readonly cursorOwner: CursorOwner
@@ -133,6 +135,7 @@ export class PlainLog {
       const bytes = validator.queueBytes(part)
       const isSimple = signal === undefined && part.changes === undefined
       const work = isSimple ? undefined : this.#workOf(parts, bytes, signal)
+      // The committer ends the work with the receipts, or with a promise that rejects.
       const end = (outcome: Receipt[] | Promise<never>): void => {
         if (!Array.isArray(outcome)) resolve(outcome)
         else if (!needsComparison(parts, outcome)) resolve(outcome[0]!)

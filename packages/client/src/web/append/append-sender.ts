@@ -67,6 +67,8 @@ export class AppendSender {
 
   append(part: AppendPart, signal?: AbortSignalLike): Promise<Receipt> {
     const { expect, unless, keepRecords } = part
+    // A batch succeeds or fails as a whole, and gets the client's producer. So an append goes alone if it has a
+    // condition, or its own producer or keys (`isRepeatable`).
     const gathers =
       (expect ?? unless ?? keepRecords) === undefined &&
       !isRepeatable(part) &&
@@ -217,6 +219,7 @@ export class AppendSender {
         events + eventsOfCall(call) <= batchEventsMax &&
         sequences + sequencesOf(call) <= producerResultsMax &&
         call.deadline - first.deadline <= gatherMs
+      // Until a test has shown that the server takes a series, the first append goes alone.
       if (follows && !this.#series.checkRoute()) return []
       for (const topic of call.topics) (follows ? topics : blocked).add(topic)
       if (follows) {

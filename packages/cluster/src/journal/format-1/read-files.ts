@@ -1,4 +1,10 @@
-/** A journal of format 1 has its entries in files. A member copies them when it starts. */
+/**
+ * A journal of format 1 has its entries in files. A member copies them when it starts.
+ *
+ * The files are numbered, and the meta record calls such a number a `segment`. It says up to where they were durable. A
+ * file has *groups*, each of which is one write: either entries, or a restart, which drops the entries from its
+ * `firstLsn` on. An `lsn` is the number of an entry.
+ */
 import type { GoetheError } from '@goethe/core'
 import type { EpochHistory } from '../../replica/epoch-history.js'
 import { type JournalPosition, origin } from '../../replica/position.js'
@@ -72,6 +78,7 @@ async function copyGroups(groups: readonly Group[], target: Target): Promise<voi
     }
     await append()
     const { epochs } = target
+    // A restart names the entry that it follows. If the journal lacks that entry, it begins anew after it.
     const [lsn, epoch] = [group.firstLsn - 1, group.entries[0]!.epoch]
     const isHere = lsn >= epochs.base.lsn && lsn <= epochs.last.lsn && epochs.epochAt(lsn) === epoch
     await (isHere ? target.truncate(lsn) : target.reset({ lsn, epoch }))
@@ -88,6 +95,7 @@ function decodeFile(
 ): { previous: JournalPosition; groups: Group[] } | undefined {
   const header = decodeFileHeader(bytes)
   if (header?.number !== number) {
+    // A crash has interrupted the creation of the file if its header lacks the last byte, or has a zero there.
     const isBegun = bytes.length <= fileHeaderBytes && !bytes[fileHeaderBytes - 1]
     if (isBegun && isLast && durableBytes === 0) return undefined
     throw damagedAt(number, 0, 'its header does not match its checksum or its name')

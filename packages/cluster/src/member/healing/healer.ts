@@ -1,6 +1,10 @@
 /**
  * Heals a store that is damaged but works. The member stays in the cluster, because the rest of its copy may be
  * the last good one, and meanwhile fetches the store of any other member (rule 13).
+ *
+ * The copy is 'fetching' while it arrives and catches up with the own journal. Once it is 'ready', the listener reopens
+ * the member, and `close` swaps the stores on the way. A failure leads back to 'idle'. The rules are in
+ * docs/internals/replication.md.
  */
 import { type Clock, GoetheError } from '@goethe/core'
 import { pause } from '@goethe/core/internal/api'
@@ -19,6 +23,7 @@ interface HealerOptions {
   readonly clock: Clock
   status(): ReplicaStatus
   members(): readonly MemberView[]
+  /** Why the disk has too little room, as a clause; undefined if it has enough. */
   shortOfRoom(): string | undefined
 }
 

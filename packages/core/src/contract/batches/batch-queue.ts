@@ -131,6 +131,7 @@ export class BatchQueue<Event> implements WaitingEvents<Event> {
     const { size } = this.#settings
     const others = this.#waiting.filter(({ isSuspect }) => !isSuspect)
     // In an outage, all calls fail anyway, and a batch of only retries would use their attempts sooner.
+    // The splitter pauses between calls while they keep failing.
     if (others.length === this.#waiting.length || this.#splitter.isPausing)
       return this.take(() => true, size)
     const nowMs = this.#elapsedMs()

@@ -46,6 +46,7 @@ export class LateStart {
   /** Asks the log whether the consumer still has to wait. */
   async mustWait(): Promise<boolean> {
     const { log, starts } = this.#owner
+    // `isUnreached` is true if the start lies ahead of the log's clock, and of the last event of the topics.
     const isEarly =
       !this.isOver &&
       (await starts.isUnreached(log, this.#name.topic, this.#start)) &&

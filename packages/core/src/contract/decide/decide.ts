@@ -149,6 +149,7 @@ class Command<State> {
     this.#log = log
     this.#topic = topic
     this.#callback = callback
+    // `true` says that the command may create its topic, so the read takes that name literally, even with a '*'.
     this.#basis = new Basis(log, topic, options, this.#limits.attemptsMax, true)
     this.#options = this.#basis.options
     this.#locks = DecisionQueues.of(log)

@@ -78,6 +78,7 @@ function moduleBytes(): Uint8Array {
   const sized = (bytes: number[]): number[] => [bytes.length, ...bytes]
   const named = (name: string): number[] => sized(Array.from(name, (one) => one.charCodeAt(0)))
   const i32 = 0x7f
+  // Each section has its id, its size and the number of its items. 0x60 begins a function type.
   const sections = {
     types: [1, ...sized([1, 0x60, ...sized([i32, i32, i32]), 0])],
     functions: [3, ...sized([1, 0])],
@@ -85,12 +86,15 @@ function moduleBytes(): Uint8Array {
     exports: [7, ...sized([2, ...named('fold'), 0, 0, ...named('memory'), 2, 0])],
     code: [10, ...sized([1, ...sized([0, ...foldCode()])])],
   }
+  // The module begins with '\0asm' and the version 1.
   return new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, ...Object.values(sections).flat()])
 }
 
 /** The instructions of `Fold`. */
 function foldCode(): number[] {
   const [from, to, target] = [0, 1, 2]
+  // The opcodes are 0x20 local.get, 0x21 local.set, 0x41 i32.const, 0x6a i32.add, and 0xfd 0x00 v128.load. A load names
+  // its alignment (2 to the 4) and its offset, in two bytes of LEB128.
   const get = (local: number): number[] => [0x20, local]
   const load = (local: number, offset: number): number[] => {
     return [...get(local), 0xfd, 0x00, 4, (offset & 0x7f) | 0x80, offset >> 7]

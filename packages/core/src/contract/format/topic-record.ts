@@ -49,6 +49,8 @@ export function encodeTopicRecord(record: TopicRecord): Uint8Array {
     .number(bound(retention?.ageMs))
     .number(bound(retention?.bytes))
     .number(bound(retention?.count))
+  // `latestMs` is stored as its distance from the latest time that the id allows; 0 or no field means unknown. The
+  // progress of the expiry follows only if it belongs to the present age.
   const lagMs = trimmed.latestMs === undefined ? 0 : latestMsOfId(trimmed.id) - trimmed.latestMs
   if (expiry !== undefined && expiry.ageMs === retention?.ageMs)
     return writeExpiryProgress(writer.number(Math.max(lagMs, 0)), expiry).seal()

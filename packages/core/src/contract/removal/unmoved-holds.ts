@@ -48,6 +48,7 @@ export async function warnOfUnmovedHolds(
   try {
     for (const cursor of await log.cursors({ topic, limit: listPageDefault })) {
       const { topic: topics, consumer, updatedAt } = cursor
+      // This log has set the hold only recently, which the stored cursor cannot tell.
       if (isNewHold(log, topics, consumer, longHeldBefore(now))) continue
       if (!standsStill(cursor, before) || (await hasWorker(log, cursor))) continue
       // A cursor has no time before its first position.

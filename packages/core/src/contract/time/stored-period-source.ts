@@ -63,6 +63,7 @@ export class StoredPeriodSource implements RangeSource<AnyRange> {
       const ranges = await this.#ranges!.next()
       if (ranges === undefined) {
         this.isTorn ||= this.#ranges!.wasTorn
+        // A read that has supplied events may have ended only at its limit, so a longer one follows.
         if (this.#isFresh || this.#limit === Infinity) break
         this.#limit *= 8
         await this.#continue()
@@ -82,6 +83,7 @@ export class StoredPeriodSource implements RangeSource<AnyRange> {
 
   async #begin(): Promise<void> {
     const period = this.#period
+    // This rejects a bound that looks like a time in the wrong unit.
     for (const id of [period.since, period.until]) await this.#byId.checkUnit(id)
     if (period.hasStart) return this.#open(period.readFrom(undefined, this.#limit))
     await this.#jump(this.#form.reverse ? beyondAllIds - 1n : 0n)

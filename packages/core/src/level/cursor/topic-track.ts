@@ -20,6 +20,7 @@ export class TopicTrack implements Track {
     this.#topic = topic
   }
 
+  /** Loads what a commit of the event needs. Returns a function that throws unless the topic has had that event. */
   find(event: EventReference): (() => void) | Promise<() => void> {
     const state = event instanceof LogEvent ? this.#context.states.peek(this.#topic) : undefined
     if (state === undefined) return this.#lookUp(event)
@@ -69,6 +70,7 @@ export class TopicTrack implements Track {
     const delayed = postponed?.ranges ?? []
     // An event that was postponed in its first attempt has 0 attempts too.
     const ranges = new SequenceRanges(delayed.map(({ from, to }) => ({ from, to, toId: 0n })))
+    // `early` and `late` count the delayed events without an attempt, up to `deliveredTo` and beyond it.
     const early = waiting.filter(([sequence]) => ranges.has(sequence)).length
     const late = countBetween(delayed, Math.max(passed, deliveredTo))
     const retrying = countBetween(delayed, passed)

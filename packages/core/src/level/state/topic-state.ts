@@ -1,6 +1,9 @@
 /**
  * What the log keeps in memory of each topic in use: its record and its end. Loading a state means to read these from
  * the store. The store's event index, if it has one, tells the last block at once; otherwise iterators search for it.
+ *
+ * The *time index* has an entry for each interval of time in which a topic got events: the last event, and the payload
+ * bytes up to it. Its last entry is a second witness of the topic's end.
  */
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import { type Block, blockHeaderBytes, payloadBytesInBlock } from '../../contract/format/block.js'

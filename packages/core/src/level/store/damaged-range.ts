@@ -127,6 +127,8 @@ async function lowestId(
   const commit = await store.first({ ...commits.range(), gte: commits.idKey(lastId) }, { snapshot })
   const names = commit === undefined ? [] : await blocksOfCommit(store, commit, snapshot)
   const at = names.findIndex((name) => name.lastId === lastId)
+  // The commit of a merged block lists its ids. Any other block has consecutive ids, after those of the block before it
+  // in the commit.
   const merged = names[at]?.merged
   if (merged !== undefined) {
     // A trim may have removed its first events since the merge.

@@ -93,6 +93,7 @@ export class Page {
     const reader = new RecordReader(value)
     this.#topics = reader.text().split(':')
     const plain = reader.words()
+    // A compact page has an empty list of words, and then the number of its entries and their packed bytes.
     const count = plain.length === 0 ? reader.number() : 0
     this.words = count === 0 ? plain : unpackRows(reader.bytes(), count, entryStep)
     if (compareKeys(this.words, 0, directory.keys, (number - 1) * keyWords) !== 0)
@@ -219,6 +220,7 @@ export class SectionWriter {
     for (let word = 0; word < keyWords; word++) page[at + word] = words[from + word]!
     page[at + keyWords] = (number << sizeBits) | bytes
     this.#entries++
+    // Each event is on the log's list exactly once.
     if (page[at] === logList) {
       this.#events++
       this.#firstMs = Math.min(this.#firstMs, ms)

@@ -2,6 +2,10 @@
  * The object that `log.consume` returns in an embedded log: one worker. It joins the `ConsumerGroup` of its name when
  * it first asks for an event, and wraps the group's leases as deliveries. A server uses one such object for each remote
  * worker. The worker's *program* is the user's code with the handlers, wherever that runs.
+ *
+ * The *group* has the shared state of all workers with one name, and calls each worker an *instance*. A *lease* gives
+ * one event to one instance. A *place* is a slot of a limit. A program `endsWithLog` if it uses a socket, but runs in
+ * the log's process. An attempt begins *early* if the handler starts before the log has stored the count.
  */
 import { type AbortSignalLike, onAbort } from '../../../contract/api/abort-signal.js'
 import type { Delivery } from '../../../contract/api/consumer-api.js'
@@ -107,12 +111,14 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       // Events often arrive together.
       leases = [lease, ...(countMax > 1 ? group.takeReady(instance, countMax - 1) : [])]
     }
+    // With a rate of `limitEach`, an event may leave only when its start is stored, so that a restart keeps the rate.
     if (leases.some(({ startStored }) => startStored !== undefined)) {
       leases = await this.#afterStoredStarts(group, leases)
       if (leases.length === 0) return this.reserve(countMax)
     }
     // An event that crashes this program takes the log with it; see `early-starts.ts`.
     if (instance.endsWithLog) {
+      // The mark in the cursor tells the next log which events may have begun without a count.
       await group.deliveries.storeMark(leases)
       leases = leases.filter((lease) => keepUnlessPaused(group, lease))
       if (leases.length === 0) return this.reserve(countMax)

@@ -25,7 +25,10 @@ export interface GroupInstance {
   hasWithdrawn: boolean
   /** True while it holds a job that must run alone. */
   hasLoneJob: boolean
-  /** True if it was offered the jobs that others have passed, and has got no job since. */
+  /**
+   * True if it was offered the jobs that busy instances have passed over because a job must run alone, and has got no
+   * job since.
+   */
   hadOffer: boolean
   /** Number of unacknowledged deliveries. */
   inFlight: number
@@ -36,7 +39,9 @@ export interface GroupInstance {
 
 /** What is known of the program when its instance joins. */
 export interface InstanceProgram extends Partial<Pick<GroupInstance, 'isRemote' | 'endsWithLog'>> {
+  /** The values of `orderBy` or `limitEach` for which its handlers still run from before it reconnected. */
   readonly busyKeys?: readonly string[]
+  /** The name of its instance before it reconnected. */
   readonly formerName?: string | undefined
 }
 
@@ -59,6 +64,7 @@ export function newInstance(
   }
 }
 
+/** True if the program's handlers go on when the log's process ends. */
 export function outlivesLog({ isRemote, endsWithLog }: GroupInstance): boolean {
   return isRemote && !endsWithLog
 }

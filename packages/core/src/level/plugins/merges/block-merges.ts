@@ -134,6 +134,7 @@ export class BlockMerges {
         if (count < wanted) {
           commits.push(commit)
           for (const { topic } of commit.names) topics.add(topic)
+          // Only blocks of one topic join, so a step takes `mergedBlocks` blocks for every four topics.
           wanted = Math.min(Math.ceil(topics.size / 4) * mergedBlocks || wanted, mergedBlocksMax)
         }
         count += commit.names.length

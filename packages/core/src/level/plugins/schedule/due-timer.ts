@@ -47,8 +47,11 @@ export class DueTimer {
   #mayBeGone = false
   /** When to start again from the first position, on the monotonic clock. */
   #retryAtMs = Infinity
-  /** The time of the first event that was passed over. The reported one stays while a retry runs. */
+  /**
+   * The time of the first event that a step has passed over after a failure. The reported one stays while a retry runs.
+   */
   readonly #stuckMs = { found: Infinity, reported: Infinity }
+  /** Set if the log has only imported events: when it was opened or restored, and how long overdue events wait. */
   #restored: { atMs: number; pausedUntilMs: number } | undefined
   #cancel: (() => void) | undefined
   #running: Promise<void> | undefined
@@ -98,7 +101,7 @@ export class DueTimer {
     await this.#running
   }
 
-  /** See `EventLog.runScheduled`. */
+  /** Appends the scheduled event at this position now, if its `unless` allows that. 'gone' means that there is none. */
   async runNow(position: string): Promise<RunOutcome> {
     const { store, time } = this.#context
     const { parts, removesWaiting } = await this.#commit((step) => {

@@ -6,6 +6,10 @@
  *
  * A *mark* is a placeholder that an export has for a damaged event or record. The *spans* of a log's history, one for
  * each opening that changed it, tell whether the export continues this log.
+ *
+ * The batch's `throughId` is the last id that the log has so far. The *goal* is the point of an export whose incomplete
+ * import has removed or redacted events, so that no older export can complete it. The second argument of `batch.add` is
+ * a rough size in bytes, which only decides when the batch is full.
  */
 import type { ImportOptions, TransferResult } from '../../../../contract/api/upkeep-api.js'
 import { checkImport } from '../../../../contract/arguments/transfer-options.js'
@@ -53,7 +57,7 @@ export interface ImportContext extends ImportBatchContext, RecordsContext, Histo
   onCursors(): void
 }
 
-/** See `EventLog.importFrom`. */
+/** Writes an export into the log. Its frames are the header, the topics, then commits and records, and the end. */
 export async function importLog(
   context: ImportContext,
   source: AsyncIterable<Uint8Array>,
@@ -198,6 +202,8 @@ class Importer {
       if (block.firstId <= batch.throughId && mayHaveRedactions(block)) redacted.push(block)
       blocks.push(...eventsAfter(batch.throughId, block))
     }
+    // An empty commit with the id 0 asks for an erasure of all trimmed events, because some redacted ones may be
+    // trimmed.
     const erasesTrimmed = id === 0n && batch.throughId > 0n
     if (redacted.length > 0 || erasesTrimmed) {
       // A redaction changes the record of its topic, which may still be in the batch.

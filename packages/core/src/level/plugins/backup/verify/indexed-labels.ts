@@ -54,6 +54,7 @@ interface StoredSection {
 async function sectionsOf(reads: VerifyReads): Promise<StoredSection[]> {
   const { labels } = reads.keyspaces
   const sections: StoredSection[] = []
+  // The keys of sections begin with 's', and those of the recent commits with 'c'.
   for await (const [key, value] of reads.entries(labels.rangeOf('s'))) {
     const { level, id: lastId } = readKey(labels, key)
     sections.push({ lastId, section: decoded(() => decodeSection({ level, lastId }, value)) })
@@ -100,6 +101,7 @@ class LabelSet {
   readonly #ranges = new Map<number, bigint[]>()
 
   add(hash: number, id: bigint): void {
+    // The two ends of a range are stored with `rangeMark` added, which no id reaches.
     if (id >= rangeMark) {
       this.#ranges.set(hash, [...(this.#ranges.get(hash) ?? []), id - rangeMark])
       return

@@ -2,6 +2,9 @@
  * Tracks the dead letters that were replayed to a consumer, for each dead-letter topic. The state is kept in *spans*:
  * ranges of sequences whose letters have the same attempts and delay, or are all *settled*, which means that they need
  * no further delivery. A letter gets a *task*, with a made-up sequence that no event has, when the group queues it.
+ *
+ * A letter's `after` is the sequence after which its part of a span begins. A `dueMs` of 0 means no delay, and
+ * `overdueMs` means a delay that a restart or `retryNow` has ended.
  */
 import type { GivenBack, GivenLetter } from '../../../cursor/cursor-news.js'
 import {

@@ -200,6 +200,7 @@ export class SharedLimit {
         return undefined
       }
       priority = worker.definition.priority
+      // 'now' means that the worker asks and has an event. A number is how many slots it claims.
       const need = worker.need(nowMs)
       if (need === 'now') return worker
       claimed += need

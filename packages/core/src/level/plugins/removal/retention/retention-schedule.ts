@@ -2,6 +2,10 @@
  * Enforces retention periodically: trims the oldest events that exceed a limit. A *run* is one pass over all topics
  * with a retention, and a *visit* is its work on one topic. Ages count in the *retention time*, which stays behind the
  * wall clock while the log does not trust that clock.
+ *
+ * "Held" has two meanings here. `heldBy`, `longHeld` and `#noteHold` concern the hold of a cursor. `isHeld`, `held` and
+ * `heldMs` say that the distrusted clock keeps events. An `effect` of 'edit' notes a trim in the log's history. An
+ * *early retention* belongs to a topic that has no events yet.
  */
 import type { Retention, TrimResult } from '../../../../contract/api/topic-api.js'
 import { type Clock, elapsedMsOf } from '../../../../contract/clock.js'
@@ -253,6 +257,8 @@ export class RetentionSchedule {
     this.#heldMs = isHeld ? this.#time.aheadMs : 0
     if (isHeld && !wasHeld) this.#on.held(this.#heldMs)
     await this.#storeTime()
+    // For a day after an upgrade from 0.14, late events keep their former age. This names the topics that will then
+    // lose some.
     await this.#context.upgradeDay.warnOnce(this.#topics, () => this.#isInterrupted)
     // A standby gets the redactions of its source, and its own would keep the next backup out.
     if (!this.#context.isRestored()) await this.#redactExpired()
@@ -317,6 +323,7 @@ export class RetentionSchedule {
     const { rewrites, states } = this.#context
     const visit: Visit = { isWithin: false }
     this.#visits.set(topic, visit)
+    // The letters of such a topic go with their original events, whatever its retention says.
     if (isLetterTopic(topic) && (await isFollowing(this.#context, topic))) {
       visit.isWithin = true
       this.#dueLetters.add(topic)
@@ -354,6 +361,7 @@ export class RetentionSchedule {
     })
     if (result.count > 0) this.#on.trim(topic, result)
     if (result.heldBy !== undefined && !this.#isEnding) await this.#noteHold(topic)
+    // With `isPart`, the search has stopped early, and more events may be too old.
     const goesOn = beyond.isPart && result.count > 0 && result.heldBy === undefined
     return goesOn && !this.#isInterrupted ? await this.#visit(topic, effect) : beyond.isHeld
   }

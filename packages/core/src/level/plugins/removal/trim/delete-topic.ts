@@ -56,6 +56,8 @@ async function tryToDelete(
   if (replay !== undefined) throw hasOpenReplays(topic, replay.consumer)
   if (ifUnused) await assertUnused(context, topic)
   const isPlain = expected === undefined && !ifUnused
+  // A scheduled event whose `unless` finds one of these events would come after the deletion, so it is dropped first. A
+  // plain deletion keeps the recurring ones, because a program may delete a topic to resume them.
   // An export has the scheduled events that its source has kept.
   if (copies) await dropPrevented(context, topic, lastId, 'edit', isPlain)
 
@@ -66,6 +68,7 @@ async function tryToDelete(
   if (!ifUnused) await removeWaitingOf(context, topic)
   await copies?.erase(lastId, keptId)
 
+  // This is the last batch. The events that go only with it get their copies erased afterwards, by `eraseLate`.
   const deletion = new TopicRemains(context, topic, { ifUnused, takesNewEvents })
   const { status } = await context.trims.run({ deletion, ...order })
   if (keptId !== undefined && status !== 'stopped')

@@ -1,4 +1,10 @@
-/** Finds the events of a topic that exceed its retention. */
+/**
+ * Finds the events of a topic that exceed its retention.
+ *
+ * The result's `isHeld` says that a distrusted clock keeps events that seem too old. `young` is the first event if it
+ * has not reached the age, and `isPart` says that the search by age has stopped early. A `Turn` is a hold of the lock
+ * that merges, trims and redactions share, with a budget of blocks to scan.
+ */
 import { type TopicRecord, encodeTopicRecord } from '../../../../contract/format/topic-record.js'
 import { compareBytes, trailingId, within } from '../../../store/keyspace.js'
 import { deletesPerBatch } from '../../tuning.js'

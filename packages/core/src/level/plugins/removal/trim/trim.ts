@@ -3,6 +3,9 @@
  * exact to the event; a block is deleted once all of its events are removed. Each step deletes a
  * limited number of blocks in one atomic batch, so a crash between two steps leaves a shorter trim.
  * `trim-queue.ts` shares these steps among the trims that wait together.
+ *
+ * A *bounded hold* keeps an event only up to a certain age. An `effect` of 'edit' notes the trim in the log's history.
+ * `unerased` remembers the topics whose trimmed bytes may still be in the files.
  */
 import type { TrimResult } from '../../../../contract/api/topic-api.js'
 import { firstHold, hasEventThrough } from '../trim-holds.js'
@@ -57,6 +60,7 @@ export async function trimTopic(
     const allowed = await allowedEnd(context, topic, throughId, boundId, retention)
     const { endId } = allowed
     heldBy = allowed.heldBy
+    // A scheduled event whose `unless` finds one of these events would come after the trim, so it is dropped first.
     await dropPrevented(context, topic, endId, effect)
     const end = await trims.run({
       topic,
