@@ -81,6 +81,7 @@ export function readEventOf<EventType extends Event>(
   } catch (error) {
     if (takesAny && error instanceof SyntaxError) {
       const { payload } = event
+      // Decoding puts U+FFFD in the place of bytes that are not UTF-8. Such a payload comes as bytes.
       const text = event.text()
       return recorded(
         { type, data: text.includes('\ufffd') ? payload : text, metadata },

@@ -5,6 +5,9 @@
  * - An instance refuses to start if the position has passed one of its events.
  * - It stops before an event that only another release reads, and waits until that release has applied it.
  * - If nobody does, the newest release goes on, and drops the other from the list. An older one keeps failing.
+ *
+ * A release's `source` is its topics and its query. `firstOnlyIn(log, source, others, range)` finds the first event
+ * that this source selects and none of the others does.
  */
 import { type BasicLogApi, GoetheError, type LogEvent, isGoetheError } from '@goethe/core'
 import type { CheckedProjection } from './projection-options.js'

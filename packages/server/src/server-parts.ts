@@ -81,6 +81,7 @@ export async function startParts(
     local: withLiteralTopics(guard(store.log)),
     forwarding: withLiteralTopics(guard(store.forwardingLog ?? store.log)),
   })
+  // Only the server itself may change its own topics, and the cursors that projections and workflows manage.
   const unguarded = logsWith(boundLog)
   const guarded = logsWith((log) => guardOwnTopics(guardManagedCursors(wrap(log))))
   const stopping = new AbortController()
@@ -125,7 +126,7 @@ export async function startParts(
     isReplica: config.bucket.replica,
     inFlightBytes: () => admission.inFlightBytes,
   })
-  // The listeners stop at the same time, because each may need the unguarded deadline.
+  // The listeners stop at the same time, because each may need the whole time until the deadline.
   const listeners: ServerParts['listeners'] = []
   steps.done('listeners', async (deadlineMs) => {
     stopping.abort()

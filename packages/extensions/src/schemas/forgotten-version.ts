@@ -1,4 +1,9 @@
-/** A caller may send data of a later version without naming it. As version 1, that data would lose fields in silence. */
+/**
+ * A caller may send data of a later version without naming it. As version 1, that data would lose fields in silence.
+ *
+ * A `Field` has a name, and the `places` at which the data has it, each with a path and a value. `fieldsBeyond(a, b)`
+ * lists the fields of `a` that `b` lacks. `withFields(json, fields, () => undefined)` returns the JSON without them.
+ */
 import { ArgumentError } from '@goethe/core'
 import { absentFields } from './absent-fields.js'
 import { type Field, dataOfJson, fieldsBeyond, valueAt, withFields } from './data-fields.js'

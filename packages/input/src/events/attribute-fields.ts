@@ -95,6 +95,7 @@ export class AttributeFields {
       value !== 'null' &&
       jsonOfCell(String(value), true) !== undefined
     ) {
+      // The cell looks like a list or an object, in JSON or as an array of PostgreSQL (`true`).
       this.takenAsText.add(path)
     }
     return { name, path, names, value, json }

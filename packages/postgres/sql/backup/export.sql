@@ -9,6 +9,9 @@
 -- export.
 --
 -- export-cursors.sql has the rows of the part 'cursors'.
+--
+-- A mark is the id up to which events are durable. `with fixed plans` is a macro for settings that
+-- make query plans independent of statistics; see sql/README.md.
 
 -- The facts for the header of an export of the events { after } an id.
 create function goethe.begin_export(request jsonb) returns jsonb
@@ -27,6 +30,7 @@ begin
   -- The export of a process that is too old for the schema could lack events, and nobody would
   -- notice until a restore.
   perform goethe.check_caller(request - 'checksLog');
+  -- A process that does not know version 8 of the schema cannot export times before 1970.
   if not goethe.knows_enough(request, 8) then perform goethe.refuse_early_times('{}'); end if;
   return jsonb_build_object(
     'lastId', goethe.last_id()::text,

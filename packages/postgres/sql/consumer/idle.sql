@@ -1,10 +1,16 @@
 -- `idle()`: whether a consumer has work left. While workers run, their queries count. Otherwise the
 -- caller's own does. The request is { topics, consumer, query, waitsForRetries, stepsMax }.
+--
+-- A delivery is the row of an unfinished event. A lane is the queue of one value of `orderBy`. A
+-- floor is where a search of an index can begin (floors.sql). `last_mark` is the last id that
+-- readers see. `with fixed plans` is a macro for settings that make query plans independent of
+-- statistics; see sql/README.md.
 
 -- Whether a delivery is in flight, or could be now.
 create function goethe.has_open_work(c goethe.cursors, request jsonb, has_workers boolean)
 returns boolean language plpgsql stable as $$
 declare
+  -- The largest bigint.
   latest_time constant bigint := 9223372036854775807;
   now bigint := goethe.time_of(c, request);
   waits boolean := jsonb_exists(request, 'waitsForRetries');
@@ -92,6 +98,9 @@ begin
         goethe.search_in(request->>'topics', query), coalesce(c.read_id, 0), mark, steps_max)
     loop
       seen := seen + 1;
+      -- An unread event is work, unless a cursor from which this one has inherited has finished it,
+      -- or it would wait behind a retry that does not count. A search at its bound counts as work
+      -- too.
       is_busy := seen = steps_max or not (goethe.was_finished(c.number, e.topic, e.id)
         or (not jsonb_exists(request, 'waitsForRetries')
           and goethe.is_behind_retry(
@@ -110,6 +119,7 @@ end $$;
 create function goethe.catch_up(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare
+  -- `false` means that a missing cursor is not created.
   c goethe.cursors := goethe.lock_cursor(request, false);
   step record;
 begin

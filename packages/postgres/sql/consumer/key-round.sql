@@ -4,6 +4,11 @@
 -- `k` is the row of a key in `limited_keys`; see key-limits.sql. A key that has had its turn gets a
 -- new, higher `turn`, so it comes last. `f` has the cursor's floors (floors.sql), and a `take` is
 -- what the call has leased so far (lease.sql).
+--
+-- A key is one value of `limitEach`. It is open while it has a free slot and no rate delays it. A
+-- floor is where a search of an index can begin. To park a delivery sets it aside, and to drop it
+-- ends it. A job that may have crashed its worker runs alone, or stays apart from other such jobs
+-- (lone-jobs.sql).
 
 -- Whether a worker with this query must leave a delivery to another one; see `fate_of_unwanted`.
 create function goethe.is_for_others(d goethe.deliveries, query jsonb) returns boolean
@@ -102,6 +107,7 @@ declare
   begun bigint[] := '{}';
   begun_keys text[] := '{}';
 begin
+  -- The caller holds a job that runs alone, so it gets no other.
   if goethe.stays_alone(c, request) then
     return;
   end if;
@@ -147,6 +153,8 @@ begin
       when visit.size is null then goethe.next_of_key(f, k, query)
       else visit.delivery
     end;
+    -- The caller must pass over this retry, so another delivery of the key goes in its place.
+    -- Without one, a shared limit must keep no slots for the caller.
     if d.attempts > 0 and goethe.must_stay_apart(c, request, d) then
       d := goethe.stand_in_of_key(c, request, f, k.key);
       visit.size := null;
@@ -177,6 +185,7 @@ begin
         f := goethe.floors_of(c.number);
       else
         if verdict = 'deliver' and goethe.must_run_alone(d, request) then
+          -- The caller has other jobs for now. The round ends, and the key keeps its turn.
           if not goethe.begin_alone(c, request, d.id, take) then
             passed := passed_before;
             exit;

@@ -3,6 +3,10 @@
 -- A process first collects the jobs with `find_delayed`, which locks nothing. Then it ends their
 -- delays with `end_delays`, a bounded number at a time. So the workers go on in between, and a job
 -- that fails again during the call keeps its new delay.
+--
+-- A delivery is the row of an unfinished event. `f.delayed_from` is a floor: no delay ends before
+-- it. `with fixed plans` is a macro for settings that make query plans independent of statistics;
+-- see sql/README.md.
 
 -- The ids of the deliveries of one event, if it matches the query: its own, and those of its
 -- replayed dead letters, whose `rank` is the id of the original event.
@@ -85,6 +89,7 @@ end $$;
 create function goethe.end_delays(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare
+  -- `false` means that a missing cursor is not created.
   c goethe.cursors := goethe.lock_cursor(request, false);
   ids bigint[] := array(select jsonb_array_elements_text(request->'ids')::bigint);
   count int;

@@ -2,6 +2,11 @@
 --
 -- Consoles and metrics ask for the list every few seconds, so its counts have bounds; see
 -- cursor-counts.sql. cursor-topics.sql explains the names for topics.
+--
+-- `mark` is the last id that readers see, and `c.read_id` the last one that the cursor has read. A
+-- cursor has ceded the topics that a cursor with the same consumer has inherited from it, and its
+-- counts leave those out. A row that `waits_to_inherit` is no cursor yet. `with fixed plans` is a
+-- macro for settings that make query plans independent of statistics; see sql/README.md.
 
 -- The unsettled dead letters of a consumer's name: { failed, lastDeadLetter } by the topics of
 -- their owners.
@@ -37,6 +42,7 @@ language plpgsql stable as $$
 declare
   handled record := goethe.position_of(c);
   loss goethe.losses := (select l from goethe.losses l where l.cursor = c.number and l.count > 0);
+  -- This is 0 except for the cursor that notes which dead letters are settled.
   settled bigint := (select count(*) from goethe.settled_ahead(c));
   unfinished record := goethe.count_deliveries(c.number, goethe.time_at(c, now));
   own_topics text := coalesce(goethe.topics_left(c), c.topics);

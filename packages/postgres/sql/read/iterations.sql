@@ -10,6 +10,9 @@
 --
 -- No index has the events of a prefix in order. Its topics take part once the iterations have cost
 -- as much as a look into each.
+--
+-- An item is one alternative of the query. A path is the index that serves it: 'log' is the primary
+-- key. `key` is the tag, type or topic within that index.
 
 -- The first events that fit among the `ids` of `farthest_path`.
 create function goethe.fetch_entries(

@@ -15,6 +15,9 @@
 --
 -- The `reach` of an index is the last id that a bounded scan of it has covered; see
 -- `farthest_path`.
+--
+-- An item is one alternative of the query. `with fixed plans` is a macro for settings that make
+-- query plans independent of statistics; see sql/README.md.
 
 -- The first events with ids above `after`, up to and including `through`. Backwards, the last ones,
 -- newest first.
@@ -41,6 +44,7 @@ begin
       return;
     elsif search->'tags'->1 is null then
       ids := array(select * from goethe.first_tagged_ids(search->'tags'->>0, after, through));
+      -- `first_tagged_ids` returns at most 64, so fewer are all events with that tag.
       if cardinality(ids) < 64 then
         return query select * from goethe.first_among(ids, of_topic, count_max);
         return;

@@ -18,6 +18,9 @@
 -- because a process that continues an erasure much later must not remove the events that were
 -- appended in the meantime. If that has spared some events, the result is not `isWhole`, and a
 -- caller that is still alive begins a second erasure.
+--
+-- `with fixed plans` is a macro for settings that make query plans independent of statistics; see
+-- sql/README.md.
 
 -- What each step answers: { stage, beganAt, throughId, afterId }, or else
 -- { stage: 'done', count, isWhole, heldBy }.
@@ -117,6 +120,7 @@ declare
   erasure goethe.erasures := goethe.lock_erasure(request);
 begin
   if erasure.name is null then return goethe.erasure_state(request->>'name'); end if;
+  -- Each of the three bounded steps returns early if it has more to do.
   if goethe.forget_many_errors(count_max) then return goethe.erasure_state(erasure.name); end if;
   perform goethe.lock_cursors();
   if not goethe.sweep_removals(count_max) then return goethe.erasure_state(erasure.name); end if;

@@ -6,6 +6,9 @@
 --
 -- A projection's `key` is a hash of its name and its topics, and its `search` finds the events that
 -- it applies. Times are in UNIX nanoseconds.
+--
+-- `mark` is the last id that readers see. `with fixed plans` is a macro for settings that make
+-- query plans independent of statistics; see sql/README.md.
 
 create function goethe.lock_projections() returns void language sql as $$
   select pg_advisory_xact_lock('goethe.projections'::regclass::oid::int, 0)

@@ -1,6 +1,11 @@
 -- In a topic with events out of order, seeks, periods and histograms leave out what exceeds the
 -- age of its retention; see age-floors.ts in core. Their requests ask for that with { floors },
 -- which release 0.14 never sends.
+--
+-- A topic's floor is the first millisecond that does not exceed that age. `low` and `high` are sort
+-- keys: a millisecond times 2^64, plus an id. `mark` is the last id that readers see. `with fixed
+-- plans` is a macro for settings that make query plans independent of statistics; see
+-- sql/README.md.
 
 -- The millisecond from which floors count an age, or null if there are none. It leaves out a jump
 -- of the clock that retention doubts. `floorOfAge` in core has the same two days.
@@ -16,11 +21,15 @@ declare
 begin
   select * into c from goethe.retention_clock;
   now := wall - coalesce((c.state->>'aheadNs')::bigint, 0);
+  -- There are no floors while release 0.14 runs retention (null), nor for a day after the upgrade.
+  -- A new log has 0. A time more than `step` ahead of the clock does not begin such a day.
   if c.upgraded_at is null
     or (c.upgraded_at > 0 and now - c.upgraded_at < day and c.upgraded_at - wall <= step)
   then
     return null;
   end if;
+  -- For a day after a restore, the time between the last restored event and the restore does not
+  -- count.
   restored_at := c.state->'restore'->>'at';
   idle := restored_at - (c.state->'restore'->>'lastId')::bigint;
   if idle > step and now - restored_at < day and restored_at - wall <= step then
@@ -75,6 +84,7 @@ begin
       case when count(ms) = count(*) then min(ms) end
     into floors, has_none, lowest
     from unnest(topics) topic, goethe.floor_of(topic, request) ms;
+    -- The factor is 2^64, which turns a millisecond into a sort key.
     low := greatest(low, lowest * 18446744073709551616);
   end if;
   if has_none or cardinality(topics) = 1 then

@@ -4,6 +4,8 @@
 --
 -- Each interval of a histogram has whole minutes, so the totals outlast a change of the log's
 -- interval. And appends soon move on to the next row, so an old snapshot keeps few of its versions.
+--
+-- `mark` is the last id that readers see. `ms_of` is the time of an event in milliseconds.
 
 create function goethe.minute_ns()
 returns bigint language sql immutable as $$
@@ -69,6 +71,7 @@ begin
     from goethe.time_totals
     union all
     select topic, minute, -count, -count * octet_length(payload)
+    -- All ids after the mark, up to the largest bigint, without a limit and forwards.
     from goethe.entries('log', '', mark, 9223372036854775807, null, false) unmarked,
       lateral (select * from goethe.stored_events where id = unmarked offset 0) e,
       goethe.corrections_of(id, tags)) totals

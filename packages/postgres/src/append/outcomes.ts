@@ -28,7 +28,9 @@ import { incompleteState } from '@goethe/core/internal/history'
 import type { StoredRange } from '../operations/log.js'
 import { isKeyLookUp } from './write-request.js'
 
-/** `hasDigest` is null for a redacted event. */
+/**
+ * The last event of the first use. `hasDigest` says whether its content is that of this part; null if it is redacted.
+ */
 type IdempotencyKeyUse = readonly [
   lastId: string,
   lastSequence: number,
@@ -109,9 +111,10 @@ function rangesOfIdempotencyKeys(
   parts: readonly AppendPart[],
   uses: readonly (IdempotencyKeyUse | null)[],
 ): StoredRange[] | GoetheError {
+  // A call with a key and without events only asks for the first receipt, so it has no content to compare.
   const isLookUp = isKeyLookUp(parts)
   const ranges: StoredRange[] = []
-  // See `withPlainDigest`.
+  // The look-up of a decision may send a second digest in a further part. It conflicts if the use has neither.
   if (uses.length > parts.length && uses[0]?.[3] === false && uses.at(-1)?.[3] === false)
     return keyConflict(parts[0]!.topic, parts[0]!.idempotency!.idempotencyKey)
   for (const [index, use] of uses.slice(0, parts.length).entries()) {

@@ -32,7 +32,7 @@ export class Imports {
     this.#onEnd = onEnd
   }
 
-  /** See `EventLogApi.importFrom`. */
+  /** Imports an export. This object runs only one import at a time. */
   async run(source: AsyncIterable<Uint8Array>, options: ImportOptions): Promise<TransferResult> {
     checkImport(source, options)
     if (this.#isRunning) throw runningImportError()
@@ -126,6 +126,9 @@ class Importer {
     await this.#steps.add('import_topics', 'rows', row, topic.length)
   }
 
+  /**
+   * Runs after the last topic of the export. The checks that can refuse it come first, and then the bounded changes.
+   */
   async #applyTopics(): Promise<void> {
     const steps = this.#steps
     this.lacking = await checkTopics(steps, this.#start)

@@ -3,6 +3,9 @@
  * Short reads that wait at the same time share a statement, and a read that may take long gets its own.
  *
  * A read by time has a period: a range of sort keys, each made of a millisecond and an id.
+ *
+ * The *mark* is the last id that is durable, and that readers see. A *pending* event has committed in a transaction of
+ * the application, and has no id yet. A topic's *floor* is the first millisecond within the age of its retention.
  */
 import type { LogEvent } from '@goethe/core/internal/api'
 import { type Clock, isGoetheError } from '@goethe/core/internal/basics'
@@ -48,7 +51,7 @@ export interface Page {
   readonly through: bigint
   /** True if the log has gone by the request's `period`. `through` is then the last mark. */
   readonly isByTime: boolean
-  /** See `read` in read.sql. */
+  /** The number of the log's last removal. A reader passes it to its later pages, to learn of removals since then. */
   readonly removal: string
   /** True if a removal since the reader's first page has taken events that the reader has not reached. */
   readonly isOvertaken: boolean
@@ -68,6 +71,8 @@ const selection = '*, is_torn as torn from goethe.read($1)'
 /** A page with this period only asks whether its topics have events out of order. If so, it is empty. */
 export const emptyPeriod: Places = { low: 0n, high: 0n }
 
+// The column `through` begins with 'time:' if the log has gone by the period. `torn` begins with 'yes' if a removal has
+// overtaken the reader, and may end with the JSON of trims.
 const timePrefix = 'time:'
 const overtakenPrefix = 'yes'
 
@@ -143,6 +148,7 @@ export class Pages {
 
 function periodFields({ low, high }: Places): { period: string[]; early_period?: string[] } {
   const period = [low, high].map((sortKey) => String(higher(sortKey, 0n)))
+  // Version 7 of the schema would fail on sort keys before 1970, so those go into a field that it ignores.
   return low > 0n && high > 0n ? { period } : { period, early_period: [String(low), String(high)] }
 }
 

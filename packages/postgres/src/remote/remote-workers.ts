@@ -1,4 +1,9 @@
-/** Finds and begins the workers whose programs use servers; see remote-workers.sql. */
+/**
+ * Finds and begins the workers whose programs use servers; see remote-workers.sql.
+ *
+ * A *program* is the user's code with the handlers. A *take* is its request for events. It `tellsBegun` if it reports
+ * which events it has begun. `team` is the session that all workers of a consumer share.
+ */
 import { type AbortSignalLike, onAbort } from '@goethe/core/internal/api'
 import type { Consumers } from '../consumer/consumers.js'
 import { Stop } from '../consumer/wake-ups.js'

@@ -8,6 +8,7 @@ import { type MessageWriter, bytesFieldSize, textFieldSize } from '../fields/mes
 import { itemFromMessage, itemsOfQuery } from '../convert/event-query.js'
 import { itemSize, readItem, writeItem } from './query-item-codec.js'
 
+/** Protobuf tags: the field's number times 8, plus its wire type. Each takes one byte, so a fixed64 field takes 9. */
 const fields = {
   match: 0x0a,
   topics: 0x12,

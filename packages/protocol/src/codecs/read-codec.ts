@@ -12,6 +12,7 @@ import {
   varintSize,
 } from '../fields/message-writer.js'
 
+/** Protobuf tags: the field's number times 8, plus its wire type. Each takes one byte, so a fixed64 field takes 9. */
 const fields = {
   blocks: 0x0a,
   beganAfter: 0x11,

@@ -1,3 +1,8 @@
+/**
+ * The chained batch of the directory store. An operation with `replaces` may overwrite a large value, and `checksum` is
+ * the CRC-32 of its value. `within` is the journal entry of which the value is a view. The writer sets `isReleased` if
+ * it keeps only a pointer to the value, so that the caller may use those bytes again.
+ */
 import type { EventEmitter } from 'node:events'
 import type { Database } from '@goethe/core'
 import { mapped } from '@goethe/core/internal/support'
@@ -107,6 +112,7 @@ export function reportWrite(
   level: Pick<EventEmitter, 'emit' | 'listenerCount'>,
   operations: readonly WriteOperation[],
 ): void {
+  // A further listener may keep the bytes, so the caller must not use them again.
   if (level.listenerCount('write') > 1) for (const one of operations) one.isReleased = false
   level.emit('write', operations)
 }

@@ -38,12 +38,14 @@ export async function hasSegments(directory: string): Promise<boolean> {
 
 /** True if the log in the directory was copied to or from a bucket, and can continue there. */
 export async function hasBucket(directory: string): Promise<boolean> {
+  // `hold` is the stored name of the upload position, up to which the bucket has the directory's writes.
   return (await readState(join(directory, 'segments')))?.hold !== undefined
 }
 
 /** True if the directory has a log that can be written without its bucket. */
 export async function takesWritesOffline(directory: string): Promise<boolean> {
   const state = await readState(join(directory, 'segments'))
+  // With `mayLag`, the bucket may have a write that the store lacks. With `isIncomplete`, a restore is unfinished.
   return state !== undefined && !state.hold?.mayLag && !state.hold?.isIncomplete
 }
 

@@ -1,6 +1,11 @@
 /**
  * Finds the one posting that is nearest to an id, without waiting. Each seek does this a few times, so it creates no
  * object but its result. All methods throw EventIndexDamage.
+ *
+ * A *posting* is an entry of the event index: a few words that lead from a *label*, such as a topic's hash, and an id
+ * to the bytes of a block. A *source* has the sorted postings of a range of ids. Its `visit` calls back for each
+ * posting while the callback returns true, and sets `missing` if it would have to wait. An *edge* is the border between
+ * two slices of a large block. An *empty span* is a range of ids that has only postings of removed blocks.
  */
 import type { IndexedBlock, SliceEdge } from '@goethe/core/internal/level'
 import { putText } from '@goethe/core/internal/text'
@@ -63,7 +68,10 @@ export class PostingLookup implements Fetches {
     this.#events = events
   }
 
-  /** See `EventIndex`. */
+  /**
+   * The first block of a topic, or of the log, that ends at or after an id; in reverse, at or before it. The result is
+   * null if there is none, and undefined if the index cannot tell at once.
+   */
   blockAt(
     topic: string | undefined,
     id: bigint,
@@ -175,6 +183,8 @@ export class PostingLookup implements Fetches {
 }
 
 function locatedBlock(words: Uint32Array, source: PostingSource): LocatedBlock {
+  // A block's posting uses these two words differently. `event` has flags, the count and the upper bits of the last
+  // sequence, and `checksum` has the lower 32 bits of that sequence.
   const facts = words[field.event] === unknownEvents ? 0 : words[field.event]!
   return {
     lastId: idAt(words, field.id),

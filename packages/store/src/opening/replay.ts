@@ -1,4 +1,10 @@
-/** Finds and repeats the groups behind the checkpoint, as a store does after a crash. */
+/**
+ * Finds and repeats the groups behind the checkpoint, as a store does after a crash.
+ *
+ * A *segment* is an append-only file, and a *group* is one numbered write in it. The *checkpoint* is the position up to
+ * which LevelDB has the groups durably. Each group's header names the last group that was `durable` before it. A bad
+ * group that was durable is damage. Any other is a write that the crash has cut off.
+ */
 import { crc32 } from 'node:zlib'
 import {
   type GroupHeader,
@@ -155,6 +161,7 @@ function isIntact(bytes: Uint8Array, group: FoundGroup, durable: number): boolea
   // A damaged value of a durable group costs only itself: its readers get the error.
   if (group.header.valueBytes === 0 || group.header.number <= durable) return true
   return operationsOf(bytes, group).every((one) => {
+    // A value with a negative offset lies in an earlier group.
     return one.type !== 'large' || one.offset < 0 || isValueIntact(bytes, group.at, one)
   })
 }

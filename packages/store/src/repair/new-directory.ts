@@ -59,7 +59,9 @@ export class NewDirectory {
     checkPlace(this.#pinned)
   }
 
-  /** See `PinnedDirectory.explain`. */
+  /**
+   * The files are reached through the directory's descriptor. This puts the real path into the messages of an error.
+   */
   explain(error: unknown): unknown {
     return this.#pinned.explain(error)
   }

@@ -1,6 +1,9 @@
 /**
  * Replaces by zeros what is no longer in use in a segment: large values that were deleted or replaced, and the
  * copies of small values, which LevelDB has too.
+ *
+ * A *group* is one write in a segment. The *journal* is that of a cluster's member, whose entries are in the segments
+ * too. Damaged groups no longer name their values, so `usedIn` asks LevelDB which values it has there.
  */
 import type { AbstractSnapshot } from 'abstract-level'
 import { sealGroup } from '../format/group.js'
@@ -14,7 +17,10 @@ import { type SegmentSpan, type WalkedGroup, walk } from '../segments/walk.js'
 export interface Moment {
   readonly snapshot: AbstractSnapshot
   readonly position: Position
-  /** See `SplitKeys`. */
+  /**
+   * How often the store had written keys again that a compaction of LevelDB had split between two tables. If that count
+   * grows, the snapshot may see an old version of a key.
+   */
   readonly repairs: number
 }
 

@@ -1,4 +1,9 @@
-/** Checks every file of an open store against its checksums, while writes go on. */
+/**
+ * Checks every file of an open store against its checksums, while writes go on.
+ *
+ * A *segment* is an append-only file, and a *group* is one write in it. A segment `mayBeTorn` if an erasure of it was
+ * interrupted. Its bad groups are then no damage. A problem in LevelDB's own files is fatal, and ends the check.
+ */
 import { stat } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { isGoetheError } from '@goethe/core'

@@ -1,6 +1,9 @@
 /**
  * The journal has no index of states. So lists and counts read the events or timers that a run in the wanted state must
  * have, and load their runs. Only one of these candidates counts for each run, so that the run appears once.
+ *
+ * The *executor* is the consumer that gets the wake-ups. A *quiet* wake-up has a type that no worker gets. A run is
+ * *owing* if it is stopped with undos left, and *held* while no worker's code fits it.
  */
 import { ArgumentError, type EventQueryItem } from '@goethe/core'
 import { describeValue } from '@goethe/core/internal/arguments'

@@ -1,4 +1,9 @@
-/** Wakes the runs that wait for the events of a watched topic. Events that arrive together share one lookup. */
+/**
+ * Wakes the runs that wait for the events of a watched topic. Events that arrive together share one lookup.
+ *
+ * A `Waiting` record in the journal opens a wait, and a `Done` with its name ends it. `since` is the id of that record,
+ * and `use` is the tag that tells the run from others with its id.
+ */
 import type { EventQueryItem, LogEvent } from '@goethe/core'
 import { literally } from '@goethe/core/internal/read'
 import { nextTurn } from '@goethe/core/internal/support'

@@ -2,6 +2,11 @@
  * Consumers for programs that speak only HTTP. A program takes events, each with a token, and says by
  * the token what became of it. It keeps no connection: if it goes away, others get its events after
  * the acknowledgement timeout.
+ *
+ * `instance` names a worker of one program. Such a worker numbers its takes (`number`), so that the server can ignore a
+ * delayed one, and names the last token that it has `received`, so that the events of a lost response go back. `busy`
+ * has the values of `orderBy` or `limitEach` for which it still runs handlers, and `running` has their tokens. A route
+ * with `takesKeys` may have these lists in its body.
  */
 import { type ConsumerOptions, GoetheError, type TopicSelector, isGoetheError } from '@goethe/core'
 import { checkCursorTopics } from '@goethe/core/internal/arguments'
