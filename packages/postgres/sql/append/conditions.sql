@@ -26,7 +26,8 @@ begin
   return false;
 end $$;
 
--- The first event that prevents an append, as [id, topic, type].
+-- The first event that matches the search of an `unless`, and so makes its append fail, as
+-- [id, topic, type]. It looks at the ids above `after` and up to `through`.
 create function goethe.conflict(search jsonb, after bigint, through bigint)
 returns jsonb language plpgsql stable as $$
 begin

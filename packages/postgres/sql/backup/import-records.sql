@@ -1,5 +1,11 @@
 -- The steps of an import that replace the log's records: its cursors with their deliveries, and its
 -- producers, scheduled events, reports of projections and early retentions; see import.sql.
+--
+-- An early retention is that of a topic without events. A dead letter is settled once it was
+-- replayed or discarded, and the cursor for which `is_notes` is true records that. `lock_import`
+-- checks that the caller owns the import.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- Deletes some of the log's records. Answers whether none is left.
 create function goethe.clear_records(request jsonb) returns jsonb
@@ -62,6 +68,7 @@ begin
     after,
     recurrence
   from jsonb_populate_recordset(null::goethe.waiting, request->'waiting');
+  -- The search for due events begins at a floor, which the new rows may be below.
   if found then perform goethe.lower_due_floor(0); end if;
   insert into goethe.projections
   select *
@@ -73,7 +80,8 @@ begin
   return null;
 end $$;
 
--- Inserts cursors; see `rowOfCursor` in import-cursors.ts. Positions are those of `place_before`.
+-- Inserts cursors, which `rowOfCursor` in import-cursors.ts encodes. A position is an id or a
+-- sequence, and `place_before` turns it into the id and the sequence right before it.
 create function goethe.import_cursors(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare

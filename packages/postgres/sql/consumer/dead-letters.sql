@@ -8,6 +8,8 @@
 --
 -- A letter is settled once it was replayed or discarded. Its origins are the event that has failed,
 -- and then the origins of that one. { originTopics } joins their topics by tabs.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- Keeps the trims of a topic apart from the calls that settle its dead letters. Those may be many,
 -- so the log's lock would stop all appends for too long. Call it before `lock_log`.
@@ -22,7 +24,9 @@ $$;
 
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless
 -- that is gone. The rest comes from the event's row. The caller holds the log's lock, and sets a
--- mark afterwards. A topic that a letter with { isDefault } creates follows its source.
+-- mark afterwards, which shows the letter to readers. A topic that a letter with { isDefault }
+-- creates follows its source: its letters expire with their original events. A special retention,
+-- `orphan_mark`, says so.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint)
 returns void language plpgsql as $$
 declare

@@ -18,6 +18,10 @@
 --
 -- The `team` of a cursor is the session that all its workers share. A worker with another one is
 -- fenced.
+--
+-- A managed cursor belongs to a workflow journal or to a projection, and takes no part in this. A
+-- router is the consumer with which a journal watches a topic. Nothing proves that a cursor is one,
+-- so the log only knows that it may be. `last_mark` is the last id that readers see.
 
 -- The expression of that index, so a change of this function needs a step that builds the index
 -- again. GiST cannot index the cursor's number by itself, so each cursor has its own stretch of

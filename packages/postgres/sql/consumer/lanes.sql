@@ -8,6 +8,11 @@
 --
 -- A row of the table `lanes` is (cursor, lane, place, id of the delivery). The cursor's `orders`
 -- has the values of `orderBy` of all its workers: 'topic', or the name of a tag.
+--
+-- A delivery is ready if it is neither blocked nor has a `due_at`. The search for ready ones begins
+-- at a floor, and under `limitEach` it goes by the open keys, which are the values of that option.
+-- So whatever unblocks a delivery calls `lower_floors` and `add_keys`, or else `review_keys`, which
+-- does both for the whole cursor.
 
 -- A stored value is a hash, because a leased delivery keeps its values when a redaction removes
 -- their tags. 22 characters of base64 have 132 bits.

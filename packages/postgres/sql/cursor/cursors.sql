@@ -14,6 +14,12 @@
 -- Locks come in this order: the lock of all cursors, the row of one cursor, the row of one limit,
 -- the dead letters of one topic, the log. Work on one cursor shares the first lock. The rare work
 -- on several cursors, such as a replay or a redaction, takes it alone and needs no row.
+--
+-- `last_mark` is the last id that readers see. `note_change` moves the point of the log's history,
+-- and wakes the processes that wait for a change. Raising `wakes` tells a cursor's waiting workers
+-- to call again. `follows_projection` is true for the cursor of a projection's default hold.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- Whether this is the cursor with which a dead-letter topic records the dead letters that were
 -- retried or discarded.

@@ -11,6 +11,7 @@
 
 -- Whether a prefix selects a topic; see letter-names.ts in core. A `TOPIC/dead-letters` is selected
 -- by its whole name, or `with_letters` together with its topic.
+-- 13 is the length of '/dead-letters'.
 create function goethe.prefix_selects(prefix text, topic text, with_letters boolean) returns boolean
 language sql immutable as $$
   select starts_with(topic, prefix)

@@ -9,6 +9,12 @@
 --
 -- The `team` of a cursor is the session that all its workers share. A worker with another one is
 -- fenced.
+--
+-- A delivery is open until the program settles it or its lease is lost; `open_rows` has these. The
+-- holder is the one stream or request of a worker that gets events. `leased_row` finds the delivery
+-- while its lease lasts. `incarnation` differs between any two servers, and starts of a server.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- What a server needs to turn a failed delivery into a retry or a dead letter.
 create function goethe.describe_held(r goethe.remote_deliveries, d goethe.deliveries) returns jsonb
@@ -254,6 +260,7 @@ begin
     c.clock_at := request->>'earliest';
     perform goethe.save_cursor(c);
   end if;
+  -- No worker could call while PostgreSQL was down, so all of them get time to return.
   if c.server_start <> pg_postmaster_start_time() then
     c := goethe.outlast_restart(c, request);
     perform goethe.save_cursor(c);

@@ -4,6 +4,11 @@
 -- It has no row in `erasures`. Each topic stores its progress in `expiry`, and each run of
 -- retention continues until one has come through all topics on that day. Two processes may do the
 -- same work: a step skips an event that has changed, and each stored progress stays true.
+--
+-- An event is out of order if its id does not tell its time, and `has_times` looks for such events.
+-- `last_mark` is the last id that readers see.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- Notes that a process has come through all topics at the time { expiredAt }.
 create function goethe.end_expiry(request jsonb) returns jsonb language plpgsql as $$
@@ -36,7 +41,10 @@ begin
     for t in select * from goethe.topics where retention is not null loop
       before_ms := now_ms - (t.retention->>'ageMs')::bigint + 1;
       continue when (before_ms > earliest_ms) is not true;
+      -- A topic `is_following` if it has dead letters that expire only with their original events.
       continue when not goethe.topic_has_times(t.topic) or goethe.is_following(t);
+      -- A sort key by time is the millisecond times 2^64, plus the id. This looks backwards for one
+      -- event.
       perform
       from goethe.find_by_time(jsonb_build_object('topics', array[t.topic]),
         earliest_ms * 18446744073709551616, before_ms * 18446744073709551616, mark, 1, true);
@@ -69,7 +77,8 @@ begin
 end $$;
 
 -- Stores the redacted { events } of a { topic }, which are those of `redact_events`. Like a trim,
--- it drops the scheduled events that they prevent.
+-- it drops the scheduled events that they prevent, which are those whose `unless` finds one of
+-- them.
 create function goethe.expire_events(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare

@@ -7,6 +7,8 @@
 -- `removals` has one row for each such topic, with the `number` of its last removal and that of its
 -- last `redaction`. `removed_id` is the highest id that it has lost. The row with the empty name
 -- stands for all rows that the log has forgotten.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- The number for the next removal.
 create function goethe.next_removal(now bigint) returns bigint language plpgsql stable as $$
@@ -107,7 +109,8 @@ begin
   return 'true';
 end $$;
 
--- One of the topics of a search that lack their first event.
+-- One of the topics of a search that lack their first event. A prefix selects neither the topics of
+-- dead letters, whose suffix has 13 characters, nor a server's own.
 create function goethe.trimmed_topic(search jsonb) returns text language plpgsql stable as $$
 declare
   s goethe.search := jsonb_populate_record(null::goethe.search, search);

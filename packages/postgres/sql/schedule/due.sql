@@ -9,6 +9,12 @@
 -- `w` is a row of `waiting`. Its position is its time `at_ms`, and then its `number`. Its condition
 -- is the `search` of `unless` among the events `after` an id. `passed` lists the recurrences that
 -- the process cannot compute, whose events it leaves to others.
+--
+-- An event is prevented if its condition finds an event, and the log then skips it. `due_floor` is
+-- a time before which no event is due, so that searches pass no dead rows. `mark` shows the stored
+-- events to readers, and `note_change` moves the point of the log's history.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- When the log may append the first event. One that was overdue in an import waits a moment,
 -- because the next export may have it as appended, and could then not follow. A call of `appendDue`

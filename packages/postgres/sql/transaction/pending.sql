@@ -15,6 +15,11 @@
 --
 -- The names of routines and keys say `place` for the assignment of ids. The `parts` of a pending
 -- append are what it adds to each of its topics.
+--
+-- A mark shows the stored events to readers, and `last_mark` is the last id that they see. If the
+-- clock `is_far_behind` the ids, events need hidden tags for their times, which `store_dated` adds.
+--
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- The first round is 0, and has no row.
 create function goethe.current_round()

@@ -135,8 +135,12 @@ class ProducerSequences {
   }
 }
 
-/** See `is_incomplete`. The schema of release 0.14 ignores its keys. */
+/**
+ * The search of an `unless`. With `needsAll`, the append also fails if events may be missing: the `unlimited` topics
+ * must have no retention, or with `untrimmed` none may lack its first event. The schema of release 0.14 ignores both.
+ */
 function conditionOf(topic: string, unless: CheckedConflict): object {
+  // With `true`, the search leaves out the dead letters of events in the same topics.
   const search = searchOf(unless.selector, unless.query, true)
   if (!unless.needsAll) return search
   const unlimited = unlimitedTopicsOf(topic, unless)

@@ -1,4 +1,9 @@
-/** Decides whether an export continues the log. An import changes nothing before these checks have passed. */
+/**
+ * Decides whether an export continues the log. An import changes nothing before these checks have passed.
+ *
+ * A log's *history* consists of *spans*, and a *point* names one state in it. A *lineage* is a history up to some id.
+ * `includes` tells whether a lineage has every change up to a point, and is undefined if that is unknown.
+ */
 import { barePoint, pointOfText, textOfPoint } from '@goethe/core/internal/arguments'
 import {
   checkFollows,

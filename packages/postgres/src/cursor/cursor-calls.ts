@@ -71,6 +71,7 @@ export class CursorCalls implements CursorTransport {
     return this.#begin(from, queryOf(this.#cursor.match))
   }
 
+  /** Delays the appends of this process until the call has ended, so that a start at 'end' does not pass them. */
   beforeAppends<Result>(call: Promise<Result>): Promise<Result> {
     const seen = (this.#seenEnd = { id: idMax })
     return this.#readers.positions.findEnd(call, seen).finally(() => {
@@ -114,6 +115,7 @@ export class CursorCalls implements CursorTransport {
   read(begin: () => Promise<EventReference>, options: CursorReadBounds): EventReader {
     const { selector, match } = this.#cursor
     const start = async () => ({ type: 'id', id: (await begin()).id + 1n }) as const
+    // True if the log has removed nothing since `#begin` checked for missed events, so that no further check is needed.
     let isCovered = false
     const onPage = (removal: string): void => {
       isCovered = !options.follow && removal === this.#checkedRemoval
@@ -183,6 +185,7 @@ export class CursorCalls implements CursorTransport {
     const { lifecycle, watcher } = this.#context
     return lifecycle.finish(async () => {
       const result = await this.#workers.around(this.#name, change)
+      // The change may concern a reader or a worker that waits.
       watcher.poke()
       return result
     })

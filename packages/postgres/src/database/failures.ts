@@ -1,7 +1,7 @@
 /**
  * Classifies the errors of PostgreSQL, of poolers and of the driver, and turns them into those of the log. A refusal is an
  * error that another attempt cannot fix, and the table below lists them by SQLSTATE. Any other error counts as temporary,
- * so retries.ts repeats the call until its deadline.
+ * so retries.ts repeats the call until its deadline. The SQLSTATEs that begin with GT are raised by the log's own SQL.
  */
 import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/internal/basics'
 
@@ -123,13 +123,19 @@ export function isLoginFailure(error: unknown): boolean {
   )
 }
 
-/** False if the statement may still be running: the error is the driver's, or may be that of a pooler. */
+/**
+ * False if the statement may still be running: the error is the driver's, or may be that of a pooler. Those have the
+ * class 08, a connection exception, or XX000, an internal error.
+ */
 export function endsStatement(error: unknown): boolean {
   const state = sqlStateOf(error)
   return state !== undefined && !state.startsWith('08') && state !== 'XX000'
 }
 
-/** The error for a failure that another attempt cannot fix; undefined if it may pass. The call had no effect. */
+/**
+ * The error for a failure that another attempt cannot fix; undefined if it may pass. The call had no effect. `wasSent`
+ * is false if the failure came before the statement went out, as in a login.
+ */
 export function refusalOf(error: unknown, wasSent: boolean): GoetheError | undefined {
   if (isGoetheError(error)) return error
   const state = sqlStateOf(error)

@@ -1,4 +1,7 @@
-/** The operations of import.sql, import-topics.sql, import-records.sql, verify.sql and time-checks.sql. */
+/**
+ * The operations of import.sql, import-topics.sql, import-records.sql, verify.sql and time-checks.sql. Each key names a
+ * SQL function, with the JSON that it takes and returns. The comment of that function explains the fields.
+ */
 import type { CursorName, Id, NoRequest, SeekTarget } from './fields.js'
 import type { SpanRow } from './reads.js'
 

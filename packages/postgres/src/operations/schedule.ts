@@ -1,4 +1,7 @@
-/** The operations of scheduled.sql and due.sql. */
+/**
+ * The operations of scheduled.sql and due.sql. Each key names a SQL function, with the JSON that it takes and returns.
+ * Only JavaScript knows cron patterns, so the process sends a *plan* for each due occurrence of a recurring event.
+ */
 import type { RunOutcome } from '@goethe/core/internal/api'
 import type { WaitingName } from '@goethe/core/internal/append'
 import type { Flag, NoRequest, Search } from './fields.js'
@@ -9,9 +12,11 @@ export interface ScheduleOperations {
     request: Plans & {
       limit: number
       bytesMax: number
+      /** The recurrences that this process cannot compute, whose events it leaves to others. */
       passed: readonly string[]
       /** The channel. */
       notify?: string | undefined
+      /** Set for a call of `appendDue`, which does not wait out the pause after an import. */
       isAsked?: Flag
     }
     answer: DueStep
@@ -57,6 +62,7 @@ export interface Plan {
 }
 
 export interface Plans {
+  /** By the name of the occurrence, which is its `atMs` and its `order`. They cover the time up to `plannedMs`. */
   readonly plans: Record<string, Plan>
   readonly plannedMs?: number
 }

@@ -2,6 +2,9 @@
  * Takes the steps of one erasure, which is a redaction or the deletion of a topic. Each step is a short transaction, and
  * the database stores the progress, so any process can continue. erasure.sql explains the stages. A walk is the search for
  * the events to redact, with the function that computes their redacted form.
+ *
+ * The stage 'waiting' removes the scheduled events. 'events' removes those of a deleted topic, and 'content' redacts
+ * the matching events and dead letters. A task without `options` is a deletion.
  */
 import type { RedactOptions, TopicSelector } from '@goethe/core/internal/api'
 import {
@@ -49,6 +52,7 @@ export class Erasure {
     const [database, isCaller] = [this.#database, this.#isCaller]
     const request = { name: this.#name, stage, afterId }
     if (stage === 'waiting') {
+      // A process that continues much later must spare the events that were scheduled since the erasure began.
       const throughMs = isCaller ? undefined : Number(BigInt(beganAt) / 1_000_000n)
       this.scheduledCount += await removeWaiting(database, this.#task, { throughMs })
       return database.change('pass_waiting', { isCaller, ...request })

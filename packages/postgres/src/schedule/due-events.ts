@@ -116,6 +116,7 @@ export class DueEvents {
       if (!this.#mayAppend) return
       const { dueInMs, isBlocked } = await this.#steps.run(() => this.#mayAppend, isAsked)
       this.#wasRefused = false
+      // The run is blocked if a transaction has locked the events that are still due.
       if (isBlocked) this.expect()
       else if (dueInMs !== null) this.note(dueInMs)
     } catch (error) {

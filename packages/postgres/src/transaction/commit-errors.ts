@@ -15,10 +15,16 @@ import { refusalOf, sqlStateOf } from '../database/failures.js'
 const wrappers = ['cause', 'meta', 'driverAdapterError', 'driverError', 'original']
 const wrappersMax = 8
 
-/** The SQLSTATEs of staging that the log can explain. The application's library handles the others, such as a deadlock. */
+/**
+ * The SQLSTATEs of a statement before COMMIT that the log can explain: its own, a missing privilege, a read-only
+ * database and a full disk. The application's library handles the others, such as a deadlock.
+ */
 const explained = /^(GT...|42501|25006|53100)$/
 
-/** The SQLSTATEs with which the log refuses a COMMIT for another reason than a condition. */
+/**
+ * The SQLSTATEs with which the log refuses a COMMIT for another reason than a condition: a limit, an incomplete import,
+ * a newer schema, and a partial restore. A condition raises GT001.
+ */
 const refusesCommit = /^GT0(05|10|20|21)$/
 
 /**
@@ -48,6 +54,7 @@ export function errorOfStaging(error: unknown): unknown {
   const raised = raisedIn(error)
   if (raised === undefined) return error
   if (explained.test(raised.code)) return refusalOf(raised, true) ?? errorOfCommit(error)
+  // This SQLSTATE says that the schema does not exist.
   if (raised.code !== '3F000') return error
   const message = "The database of the transaction does not have the log's schema"
   return new GoetheError('GOETHE_INVALID_ARGUMENT', message, { cause: raised })
