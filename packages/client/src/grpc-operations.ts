@@ -38,6 +38,7 @@ export function grpcOperations(
   const { clock } = connection.options
   const call = awaitedCalls(connection, calls)
 
+  /** With `log`, the operation may emit the warnings in its response on behalf of that log. */
   async function operate<Name extends OperationName>(
     name: Name,
     args: ArgumentsOf<Name>,
@@ -71,6 +72,8 @@ export function grpcOperations(
       const byTime = isTimePosition(position)
       // `operate` would check the arguments a second time, which takes a twentieth of a seek.
       const request = seekRequest(topics, seek, options, byTime)
+      // A server before release 0.14 would misread a time, or anything but a plain seek in one topic, without an error.
+      // `release.assert` rejects for such a server.
       if (byTime || plainTopicOf(topics, seek, options) === undefined) await release.assert()
       return operations.seek.result(await call(methods.seek, request), request)
     },
@@ -78,6 +81,7 @@ export function grpcOperations(
     async histogram(topics, options = {}) {
       const send: Send = async (method, request) => {
         const response = await call(method, request)
+        // Without this field, the server has counted the events by their ids, and not by their times.
         if (!(response as messages.HistogramResponse).byTime) throw tooOldServer()
         return response
       }

@@ -3,6 +3,10 @@
  * as a mixin, because only the gRPC client is also an EventEmitter. A star check catches a topic name that looks like a
  * pattern, such as 'order-*', and `erasing` drops the cached states of `decide` and `fold` after a call that removes
  * events.
+ *
+ * The option `hold` of a cursor or consumer is stored in the background. `#holds.after` and `#holds.beforeRemoval` make
+ * a call wait for that, and the latter rejects if a hold of its topic has failed. `#starts` turns a time at which a
+ * reader begins into an id. The `whole…List` functions fetch a list page by page.
  */
 import type {
   AppendAllOptions,
@@ -117,6 +121,7 @@ export function withRemoteLog<Base extends object, Consumer extends EndableConsu
 ): RemoteLogClass<Base, Consumer> {
   class Log extends (Base as new () => object) implements RemoteLog<Consumer> {
     readonly #transport: Transport<Consumer>
+    /** The retentions that this client has set. `decide` and `fold` need them with a server of release 0.14. */
     readonly #retentions = shareRetentions(this)
     readonly #consumers = new Set<Consumer>()
     readonly #owner: CursorOwner
@@ -144,6 +149,7 @@ export function withRemoteLog<Base extends object, Consumer extends EndableConsu
         const signal = options?.signal
         if (signal !== undefined) checkSignal(signal)
         transport.calls.assertOpen()
+        // An append with a time waits for the check that the server is not older than release 0.14.
         transport.release.beforeAppend(part)
         return transport.append(part, signal)
       } catch (error) {
@@ -343,6 +349,7 @@ export function withRemoteLog<Base extends object, Consumer extends EndableConsu
       if (checking) await checking
       this.#transport.calls.assertOpen()
       const exact = exactRedact(topics, options, this.#transport.clock)
+      // A server of release 0.14 refuses a period with a misleading message, which this replaces.
       const call = withPeriodRefusal(exact, this.#operate('redact', topics, exact, this))
       return await (exact.dryRun ? call : erasing(this, topics, call))
     }
@@ -361,7 +368,9 @@ export function withRemoteLog<Base extends object, Consumer extends EndableConsu
     }
 
     async deleteTopic(topic: string, given?: DeleteTopicArgument, array?: unknown): Promise<void> {
+      // `topics.map(log.deleteTopic, log)` passes an index and an array, which are no options.
       const options = withoutIndex(topic, given, array)
+      // `deleting` accepts a missing topic in a retry, because the earlier attempt may have deleted it.
       const remove = (): Promise<void> =>
         deleting((onRetry) => this.#operate('deleteTopic', topic, options, onRetry))
       const call = options?.ifUnused ? this.#holds.beforeRemoval(topic, remove) : remove()

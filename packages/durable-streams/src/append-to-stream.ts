@@ -1,4 +1,10 @@
-/** Appends to a stream, closes it, or both at once. */
+/**
+ * Appends to a stream of the Durable Streams protocol, closes it, or both at once. The messages are the events of a
+ * topic. The stream's `record` is the last event of a second topic, its state topic, and `changed` names that event.
+ *
+ * A producer counts the requests of each epoch from 0. A request is 'fenced' if a later epoch has begun, 'late' if it
+ * begins an epoch with another number, and a 'gap' if it skips one.
+ */
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
 import { literally } from '@goethe/core/internal/read'
 import { type Producer, orderOf } from './producer-order.js'
@@ -48,6 +54,8 @@ export function appendToStream(
   request: AppendRequest,
 ): Promise<Appended> {
   const { topic, closes } = request
+  // A cluster member may have a stale state. So `decide` catches up and repeats the append after a conflict, after a
+  // refusal, and if it has written nothing.
   const work = (): Promise<Appended> =>
     streams.decide(
       () => append(streams, request),
@@ -80,6 +88,7 @@ async function append(streams: Streams, request: AppendRequest): Promise<Appende
   if (body.length > 0 && request.sparesTypedTopic) await refuseTypedTopic(streams, topic)
   if (order?.type === 'late') throw lateError(producer!)
   if (order?.type === 'gap') {
+    // A gap is lasting once the same request has met it too often.
     const isLasting = streams.gaps.count(topic, producer!, order.expected, streams.now())
     throw (isLasting ? lastingGapError : gapError)(producer!, order.expected)
   }
@@ -107,6 +116,7 @@ async function write(
   const plain = messages.map((message) => messageEvent(record, message))
   const { events, entry } = writtenBy(stream, request, plain)
   const changes = new StreamChanges()
+  // The append conflicts if the stream's state has changed since it was read. A close changes that state itself.
   if (events.length > 0) {
     const expect = isOrdered(request) ? expectationOf(last) : undefined
     const unless = closes ? undefined : { in: stateTopicOf(topic), after: changed.id }

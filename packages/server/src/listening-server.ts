@@ -73,6 +73,7 @@ async function start(
     })
     return stopping
   }
+  // This resolves if another writer takes the bucket, so that this server will never write again.
   void store.fenced?.then((reason) => {
     if (stopping !== undefined) return undefined
     if (!config.bucket.takeOver || reason.code === 'GOETHE_DIVERGED') failure = reason

@@ -72,6 +72,7 @@ export class Owner {
       const checked = checkSharedOptions(options)
       const clock = inBackground(checked.clock)
       const isAlone = (): boolean => owner === undefined || owner.#idleSockets.size === 0
+      // A tool leaves scheduled events waiting while no other process has the log open.
       const holdScheduled = isTool ? isAlone : options.holdScheduled
       pinned.check()
       const log = await openLog(directory, { ...ofStore, clock, holdScheduled })
@@ -120,7 +121,10 @@ export class Owner {
     this.#listener.on('error', () => undefined)
   }
 
-  /** The first bytes tell what a connection is for: reports of the log's point, gRPC, or else HTTP/1. */
+  /**
+   * The first bytes tell what a connection is for: reports of the log's point, gRPC, or else HTTP/1. A point names a
+   * state of the log's history, by which the other processes check that the next owner has lost nothing.
+   */
   #accept(socket: Socket): void {
     socket.unref()
     socket.on('error', () => undefined)
@@ -158,6 +162,7 @@ export class Owner {
 
   async #startServer(): Promise<SocketServer> {
     const { serveSockets } = await import('@goethe/server')
+    // A process proves that it may write the directory by creating a file there, named by the hash of its token.
     const admits = (token: string): boolean => this.#tokens!.admits(token)
     return serveSockets(this.log, { ...this.#served, admits })
   }

@@ -10,7 +10,7 @@ import type { Shipped, Snapshot, Source } from '../writing/source.js'
 import { isOfLog, logIdIn, snapshotOfLog } from './log-entries.js'
 import { type ClusterPosition, positionOf } from './positions.js'
 
-/** The committed entries of a leader, as the source of a shipper. */
+/** The committed entries of a leader, as the source from which the bucket's writer ships (uploads) them. */
 export class JournalSource implements Source<ClusterPosition> {
   /** The position of the last snapshot that was to close a gap. */
   renewedAt: ClusterPosition | undefined
@@ -39,10 +39,12 @@ export class JournalSource implements Source<ClusterPosition> {
    */
   async nameEpoch(): Promise<void> {
     if (this.#names.hasOwn || (await this.logId()) === undefined) return
+    // `knockMs` serves only as a short timeout here.
     const { bucket, knockMs } = this.#settings
     await bucket
       .within(knockMs, () => this.#names.nameOwn())
       .catch((error: unknown) => {
+        // Entries were applied while the name was still on its way, and no link may have them without it.
         if (this.#names.isOvertaken) throw error
       })
   }
@@ -51,12 +53,17 @@ export class JournalSource implements Source<ClusterPosition> {
     return positionOf(this.#journal, this.#names.all, place)
   }
 
-  /** The next leader continues at the last link, so only a link lets the members drop entries. */
+  /**
+   * Returns the position for an empty link, if the entries since the last link have nothing to upload. Its `sameAs` is
+   * the earlier position with the same content. The next leader continues at the last link, so only a link lets the
+   * members drop entries.
+   */
   withoutChanges(position: ClusterPosition, link: Link): ClusterPosition | undefined {
     const last = link.position as ClusterPosition
     return position.lsn > last.lsn ? { ...position, sameAs: last.sameAs ?? last } : undefined
   }
 
+  /** Resolves with the position behind the last entry that it has read, or with undefined if the entries are gone. */
   async read(
     ...[after, through, bytesMax, take]: Parameters<Source<ClusterPosition>['read']>
   ): Promise<ClusterPosition | undefined> {
@@ -67,6 +74,7 @@ export class JournalSource implements Source<ClusterPosition> {
     return last && (last.lsn === through.lsn ? through : this.positionOf(last))
   }
 
+  /** With `renewed`, the snapshot is to close a gap, so the journal keeps the later entries for the next link. */
   async snapshot(renewed?: Shipped): Promise<Snapshot<ClusterPosition>> {
     const journal = this.#journal
     await this.nameEpoch()
@@ -80,11 +88,13 @@ export class JournalSource implements Source<ClusterPosition> {
     return { position, ...snapshot }
   }
 
+  /** Tells all members that the bucket has the entries up to the link `reached`, so they need not keep those for it. */
   async advance(_: ClusterPosition, { reached }: Shipped): Promise<void> {
     this.#journal.keepAfter(undefined)
     this.#journal.shipped((reached!.link.position as ClusterPosition).lsn)
   }
 
+  /** Lets the members drop all applied entries, although the bucket may lack them. */
   async release(): Promise<void> {
     this.#journal.keepAfter(undefined)
     this.#journal.shipped(this.#journal.applied().lsn)

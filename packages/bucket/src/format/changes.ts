@@ -11,6 +11,7 @@ export type Operation =
   | { readonly type: 'del'; readonly key: Uint8Array }
 
 const checksumBytes = 4
+/** A value with more bytes than this before a checksum is no small record, and is stored whole. */
 const recordBytesMax = 128
 /** The three varints of a key take at most this many bytes. */
 const numberBytesMax = 15
@@ -61,7 +62,11 @@ export class Changes {
   }
 }
 
-/** Writes the keys in their order, and behind them all values. */
+/**
+ * Writes 4 bytes that tell where the keys end, the keys in their order, and behind them all values. A key is the length
+ * of the prefix that it shares with the one before, the length of its rest, that rest, and the code of its value. The
+ * code is 0 for a deletion, and otherwise twice the stored length plus 1, or plus 2 if a checksum was left out.
+ */
 class PlainWriter {
   readonly #bytes: Buffer
   readonly #valuesAt: number

@@ -11,6 +11,7 @@ import { join } from 'node:path'
 export interface SeenLink {
   readonly name: string
   readonly bytes: Uint8Array
+  /** True if the call has written the link, and false if it has read it. */
   readonly isWritten: boolean
 }
 

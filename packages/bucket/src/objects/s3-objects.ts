@@ -69,6 +69,7 @@ export class S3Objects implements ObjectStore {
       body: bytes,
       headers: { 'If-None-Match': '*' },
     })
+    // The precondition has failed, so the object exists already.
     if (answer.status === 412) return false
     this.#accepted('create', answer)
     return true
@@ -212,6 +213,7 @@ export class S3Objects implements ObjectStore {
     const credentials = await this.#credentials.current()
     const answer = await this.#sendSigned(request, credentials)
     const kind = answer.status < 300 ? undefined : refusalOf(answer).kind
+    // With 'rights', the server denies a permission. With 'credentials', it does not accept the credentials at all.
     if (kind === 'rights') this.#credentials.doubt(credentials)
     if (kind !== 'credentials') return answer
     const others = await this.#credentials.insteadOf(credentials)

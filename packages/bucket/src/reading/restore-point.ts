@@ -3,7 +3,9 @@
  * writer's clock. Where that looks wrong, the time at which the bucket has stored the link decides.
  *
  * A link also has `since`: the links before it have all writes that were acknowledged before that time. A claim is the
- * first link of a writer.
+ * first link of a writer, and a link of the kind 'released' is its last. A checkpoint is a full copy.
+ *
+ * Clocks that differ by less than `skewMsMax` count as agreeing.
  */
 import { type Checkpoint, type Link, idleSinceOf } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
@@ -43,6 +45,8 @@ export class RestorePoint {
     if (link.number <= this.#through || (isInOrder && link.time <= this.at)) return true
     const stored = await this.#lastStored(link.number, isInOrder ? (before?.time ?? 0) : 0)
     const trusted = await this.#firstTrusted(link)
+    // The link is late or out of order by its own time. It still counts if it, or a later one, is known to be in time:
+    // by the bucket's clock, or as the first link whose time is not in the future.
     if (stored !== undefined && (stored.time <= this.at || this.#isInFuture(stored)))
       this.#through = stored.number
     else if (isInOrder && trusted !== undefined && trusted.time <= this.at)
@@ -60,12 +64,17 @@ export class RestorePoint {
     return true
   }
 
-  /** Returns the time from which on acknowledged writes may be missing in a restore that ends with this link. */
+  /**
+   * Returns the time from which on acknowledged writes may be missing in a restore that ends with this link. It is
+   * undefined if none from before `at` are missing, and 0 if the link's time is in the future and so tells nothing.
+   */
   async mayLackFrom(last: Link): Promise<number | undefined> {
+    // The restore has all links. Their writer has ended cleanly, or `acknowledges` a write only after its upload.
     if (this.#next === undefined && (last.kind === 'released' || last.acknowledges))
       return undefined
     const known = this.#next?.since ?? last.since ?? last.time
     const idleSince = idleSinceOf(last)
+    // `idleSince` is the `since` of the last link that has changes. The links after it are empty.
     const since = idleSince < known && (await this.#hasLateWrites(last)) ? idleSince : known
     return since < this.at ? since : since > this.#bucket.now() + skewMsMax ? 0 : undefined
   }

@@ -3,6 +3,13 @@
  * `Uploads` ships (uploads) the writes, `Audit` notices lost objects, `Upkeep` takes checkpoints and collects garbage
  * in *sweeps*, and `Doorkeeper` responds to *knocks*, the requests of processes that want to become the writer. It also
  * decides how the turn ends: by a close, a handover or a failure.
+ *
+ * The *source* is the directory or the cluster whose writes it uploads. The uploads form a *chain* of numbered *links*,
+ * and a *checkpoint* is a full copy. The chain `acknowledges` if a write counts only once it is uploaded. A *suspicion*
+ * is a sign that the bucket may have lost objects, and an audit settles it. A loss needs a new checkpoint.
+ *
+ * A turn ends in two steps. After `#stop`, the source takes no writes, but the last ones can still be uploaded. After
+ * `#end`, no request goes to the bucket.
  */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import type { Operation } from '../format/changes.js'
@@ -168,7 +175,7 @@ export class Shipper<Position> implements LogBucket {
     return (operations) => bucket.awaited(() => ahead.write(operations))
   }
 
-  /** Returns a promise for which a write must wait, if another writer may have taken over. See `Tenure`. */
+  /** Returns a promise for which a write must wait if another writer may have taken over: after a stall or `rest`. */
   beforeWrite(): Promise<void> | undefined {
     this.#hasGivenUp = false
     return this.#stopped === undefined ? this.#tenure.beforeWrite() : undefined
@@ -238,6 +245,7 @@ export class Shipper<Position> implements LogBucket {
       await this.#finishUploads()
       await this.#uploads.release()
     } catch (error) {
+      // The failure does not matter if the bucket surely has all writes. `gone` is set while the bucket does not exist.
       const isDoubted = this.#doorkeeper.gone !== undefined || this.#audit.isSuspicious
       if (isDoubted || !(await this.#uploads.isComplete().catch(() => false)))
         throw asGoetheError(error)
@@ -296,6 +304,7 @@ export class Shipper<Position> implements LogBucket {
     if (this.#audit.isSuspicious)
       this.#run('audit', () => this.#audit.check()).catch(() => undefined)
     const { bucket } = this.#settings
+    // The chain is heavy if the links since the last checkpoint may be worth a new one.
     if (!this.#upkeep.isHeavy || bucket.now() < this.#checkpointAfter || this.#stopped) return
     this.#checkpointAfter = Infinity
     this.#run('checkpoint', () => this.#upkeep.checkpointIfHeavy()).then(
@@ -366,6 +375,7 @@ export class Shipper<Position> implements LogBucket {
   /** A failure would lose writes or stop the log for good, so this waits out an outage, and reports it meanwhile. */
   async #retryThroughOutage(job: string, work: () => Promise<void>): Promise<void> {
     // An opening has nobody to report to, so it fails.
+    // `mayPass` is true if a later attempt may succeed.
     const waits = (error: unknown): boolean => this.#hasStarted && mayPass(error)
     const attempt = (): Promise<void> =>
       work().catch((error: unknown) => {

@@ -38,6 +38,7 @@ export function expireCommand(shell: Shell): Command {
       await withLog(shell, options, { create: false }, async (log) => {
         let target: ExpiryLog = log
         if (options.dryRun || !options.yes) {
+          // `dryLog` only predicts the removals. `boundedLog` then removes no more than the user has confirmed.
           const { dryLog, boundedLog } = expiryPlan(log)
           const planned = await expireTopics(dryLog, prefix, expiry).catch(noPlan)
           const amount = planned ? amountText(planned) : 'the old events'

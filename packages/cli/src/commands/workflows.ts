@@ -1,7 +1,8 @@
 /**
  * `goethe workflows` shows, cancels and retries runs. A run is held while no worker has code that fits its stored
  * operations, and it is owing if it was stopped with undos left. The workers form the consumer 'executor' of the
- * journal.
+ * journal, which is the topic with the runs. A stopped run is one that a worker has failed because it cannot go on
+ * safely. It has the state 'failed' and the error 'Stopped'.
  */
 import type { ConsumerDescription, EventLogApi } from '@goethe/core'
 import type { WorkflowRuns } from '@goethe/workflows'

@@ -101,6 +101,7 @@ export function existingLog({ schema }: PostgresPlace, { log }: DatabaseState): 
 function withAdvice(error: unknown, byCode: typeof advices = advices): unknown {
   const usual = isGoetheError(error) ? byCode[error.code] : undefined
   if (usual === undefined) return error
+  // With `hasAdvice`, the message names the remedy already.
   const advice = isGoetheError(error) && error.details.hasAdvice ? {} : { advice: usual }
   return new Failure(messageOf(error), { ...advice, exitCode: exitCodeOf(error), cause: error })
 }

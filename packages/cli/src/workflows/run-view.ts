@@ -1,4 +1,7 @@
-/** The runs of workflows, as text for people. */
+/**
+ * The runs of workflows, as text for people. A run is queued until a worker begins it, and held while no worker has
+ * code that fits its stored operations. It is owing if it was stopped with undos left.
+ */
 import { formatDuration, readableJson } from '@goethe/core/internal/text'
 import type {
   RunCounts,
@@ -28,6 +31,7 @@ export function countLines(
   workers: number | undefined,
 ): string[] {
   const textOf = (state: RunStateName, count = counts[state]): string =>
+    // A plus says that the state may have more runs than were counted.
     `${count}${counts.partial?.includes(state) ? '+' : ''}`
   const queued =
     workers === undefined ? '' : `, of which ${textOf('running', counts.queued)} queued`

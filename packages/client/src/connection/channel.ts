@@ -52,10 +52,13 @@ export function grpcClient(address: string, options: CheckedConnectOptions): Grp
     ...(serverName !== undefined && { 'grpc.ssl_target_name_override': serverName }),
   }
   const target = `${local === undefined ? 'dns' : 'unix'}:${address}`
+  // The hold lets the process exit while the connection has only idle streams. It needs the sockets, which grpc-js
+  // shows only to the credentials.
   const hold = new ProcessHold()
   const secured = readingAhead(channelCredentials(tls, ip), readAheadBytes, (socket) =>
     hold.watch(socket),
   )
+  // This warns if a test had faked the timers before HTTP/2 was loaded.
   void checkHttp2Timers()
   const client = new GrpcClient(target, secured, channelOptions)
   hold.attach(client)

@@ -92,6 +92,7 @@ export function httpOperations(requests: Requests, calls: CallsInFlight): Operat
     async seek(topics, position, options = {}) {
       const seek = checkSeek(topics, position, options, clock)
       const { from, nearest, comparesTimes, consistency } = seek
+      // A plain seek in one topic goes to the route of that topic, and any other to the general one.
       const topic = plainTopicOf(topics, seek, options)
       const byTime = isTimePosition(position) || undefined
       const { event } = await call<{ event: EventJson | null }>({

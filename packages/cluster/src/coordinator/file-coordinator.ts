@@ -1,6 +1,9 @@
 /**
  * A coordinator that keeps the record in a file of this member. The leader uses it if the
  * configuration names the leader.
+ *
+ * The record names the leader and the in-sync members. A change is a compare-and-set, which is 'refused' unless the
+ * stored record still has the caller's `token`. After 'failed', nothing has changed. After 'unknown', it may have.
  */
 import { type AbortSignalLike, type Clock, systemClock } from '@goethe/core'
 import { CallLimits } from '../call-limits.js'
@@ -61,6 +64,7 @@ export class FileCoordinator implements Coordinator {
       this.#stops.delete(stop)
     }
     this.#stops.add(stop)
+    // The first call says that the watch works, so a caller that reads on each call misses no change.
     queueMicrotask(call)
     return stop
   }
@@ -77,6 +81,7 @@ export class FileCoordinator implements Coordinator {
         const found = await this.#file.read()
         if (found?.token !== token) return { outcome: 'refused' }
         if (record.epoch > (found?.record.epoch ?? 0)) await this.#approve(record)
+        // The file asks right before it replaces the record, so a call that has timed out as 'failed' changes nothing.
         return this.#file.change(token, record, () => {
           began = !isOver()
           return began

@@ -69,6 +69,7 @@ export class DnsDiscovery implements Discovery {
   peers(signal?: AbortSignalLike): Promise<readonly Peer[]> {
     return new Promise((resolve, reject) => {
       const stop = this.#limits.limit({ timeoutMs: this.#timeoutMs, signal, onEnd: reject })
+      // `limit` calls `onEnd` at the timeout, the signal or the close, so it has already rejected such a call.
       if (this.#limits.closed || signal?.aborted === true) return
       this.#resolve()
         .then((peers) => {

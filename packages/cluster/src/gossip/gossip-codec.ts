@@ -1,4 +1,8 @@
-/** Encodes gossip as JSON, because there is little of it and people may want to read it. */
+/**
+ * Encodes gossip as JSON, because there is little of it and people may want to read it. An exchange has three messages:
+ * a 'digest' with the versions of the member states that one side has, an 'answer' with the other side's newer states
+ * and the names of those that it wants, and those 'states'.
+ */
 import { GoetheError } from '@goethe/core'
 import { featuresOf, hasFeature } from '@goethe/core/internal/format'
 import type { DigestEntry, GossipBody, GossipMessage } from './gossip-message.js'
@@ -59,6 +63,7 @@ function statesOf(value: unknown, from: string): MemberState[] {
   })
 }
 
+/** Whether a member cannot read some feature of release 0.14, whose features `oldestFormat` has. */
 function isTooOld({ logFormat = 1 }: Fields): boolean {
   if (!isCount(logFormat)) throw malformed('a report')
   return featuresOf(oldestFormat).some((feature) => !hasFeature(logFormat, feature))

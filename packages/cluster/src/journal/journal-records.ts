@@ -1,4 +1,7 @@
-/** The journal as keys of a database: one for each entry, and the head, which says which entries count. */
+/**
+ * A member's journal of replicated writes as keys of a database: one for each entry, and the head, which says which
+ * entries count. An `lsn` is the number of an entry, and an epoch is the term of the leader that has written it.
+ */
 import { type Database, GoetheError } from '@goethe/core'
 import { type LocalDatabase, type Write, views, writeBatch } from '../local-database.js'
 import type { EpochHistory } from '../replica/epoch-history.js'

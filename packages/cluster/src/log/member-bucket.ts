@@ -105,13 +105,14 @@ export class MemberBucket {
   /** A leader without a bucket ships nothing, and only the other members can know that it should. */
   watchLeader({ status: { members, replica } }: ClusterMember): void {
     const found = members.leaderSince(replica.epoch)
+    // Only a member with a bucket reports `shippedLsn`, the last entry that it knows to be uploaded.
     const leader = found?.report.shippedLsn === undefined ? found?.member : undefined
     if (leader !== undefined && leader !== this.#leaderWithoutBucket)
       this.#logger.warn({ leader }, 'The leader has no bucket.url, so nothing is copied')
     this.#leaderWithoutBucket = leader
   }
 
-  /** Begins to lead if no disk has the log any more, but the bucket does (rule 1). */
+  /** Begins to lead if no disk has the log any more, but the bucket does (rule 1 in replication.md). */
   async recoverIfAllLost(member: ClusterMember): Promise<void> {
     if (!member.hasLostAllDisks) return void (this.#loss = undefined)
     if (this.#looking !== undefined) return

@@ -3,7 +3,11 @@
  * for.
  *
  * The driver passes one input after the other to the state machine, and carries out each effect at
- * once. Work that takes time ends in another input.
+ * once. Work that takes time ends in another input, which repeats the `ticket` of its effect.
+ *
+ * The journal is the replicated write-ahead log, and an `lsn` numbers its entries. The record, which the coordinator
+ * keeps, names the leader and the in-sync members. If the configuration names the leader instead, a majority of the
+ * members must *grant* each epoch, which is the leader's term.
  */
 import { GoetheError } from '@goethe/core'
 import { startWait } from '@goethe/core/internal/api'
@@ -177,12 +181,15 @@ export class ReplicaDriver implements Replication {
     return stop
   }
 
-  /** See `ReplicaStorage.readKept`. */
+  /** Resolves with entries from `lsn` on, or with undefined if they were trimmed. */
   readKept(lsn: number, bytesMax: number): Promise<readonly StoredEntry[] | undefined> {
     return this.#storage.readKept(lsn, bytesMax)
   }
 
-  /** Entries that the bucket lacks stay, unless the disk needs their room. */
+  /**
+   * Drops the journal's entries, so that the store can free or erase their bytes. Entries that the bucket lacks stay,
+   * unless the disk needs their room.
+   */
   async releaseJournal(isShortOfRoom = false): Promise<void> {
     if (isShortOfRoom) this.input({ type: 'keep-journal', afterLsn: undefined })
     // Entries that are not applied yet share their segment with earlier ones.
@@ -200,6 +207,7 @@ export class ReplicaDriver implements Replication {
     if (this.#ended === undefined) await this.#storage.release(shippedLsn ?? Infinity)
   }
 
+  /** For a linearizable read: resolves when all that was acknowledged before the call is applied here. */
   confirm(): Promise<void> {
     return this.#confirmations.ask((confirmation) => {
       this.input({ type: 'confirm', confirmation })
@@ -295,6 +303,7 @@ export class ReplicaDriver implements Replication {
         this.#leads++
         return listener.onLead(effect.epoch)
       case 'follow':
+        // From now on, the entries that were proposed here count like those of other members.
         this.#writes.pending.disown()
         return listener.onFollow()
       case 'pressure':

@@ -17,8 +17,10 @@ type State = 'reconciling' | 'settled' | 'fetching-snapshot'
 export class Follower {
   state: State = 'reconciling'
   #requestedMs = -Infinity
+  /** The end of this journal when it last reported missing entries, so that it reports a gap only once; or else -1. */
   #gapAtLsn = -1
   #acknowledgedMs = -Infinity
+  /** The number of the leader's latest question whether it still leads. Acknowledgements repeat it. */
   #confirm = 0
   #heardCommitLsn = 0
   // The leader sent entries before the journals agreed. This member ignored them, but the leader
@@ -31,7 +33,7 @@ export class Follower {
     readonly leader: Sender,
   ) {}
 
-  /** Whether this very process is the leader that this member follows. */
+  /** Whether the sender is the leader that this member follows: the same disk, and the same process (`incarnation`). */
   isUnder({ storeId, incarnation }: Sender): boolean {
     return storeId === this.leader.storeId && incarnation === this.leader.incarnation
   }

@@ -20,9 +20,15 @@ import type { FromLeader, Sender } from './messages.js'
 /** What the membership uses of its leader. */
 interface Lead {
   readonly epoch: number
+  /** The entry with which the leader has marked its epoch. The leader is `leading` once it has applied that entry. */
   readonly markLsn: number
   readonly leading: boolean
+  /**
+   * It has the last known `record`. It is `uncertain` while the stored one may differ, and `displaced` if somebody has
+   * replaced it, so that the leader must write it again. `needed` are the stores that a commit waits for.
+   */
   readonly set: InSyncSet
+  /** By store. `heldLsn` is the last entry on its disk. `nextLsn` is undefined until both journals agree. */
   readonly followers: Map<string, FollowerProgress>
   send(to: Sender, body: FromLeader): void
   refuseQueued(reason: string): void
@@ -31,6 +37,7 @@ interface Lead {
 export class Membership {
   readonly #startedMs: number
   readonly #removals: Removals
+  /** An operator's request for another `minInSync`. Here and in `#removals`, `missing` is what the record lacks. */
   readonly #copies: CopiesWanted
   #mustRead = false
   #pauseUntilMs = -Infinity
@@ -233,6 +240,7 @@ export class Membership {
     const { leader } = this
     if (this.handingOver) return `the leader of epoch ${leader.epoch} hands over`
     const { set } = leader
+    // `fewest` is the smallest size to which the in-sync set may shrink.
     const fewest = this.context.options.rules.fewest(set.record)
     const missing = this.#othersIn(set.needed).filter(
       (store) => this.#lags(store) || this.#cannotRead(store),

@@ -1,4 +1,8 @@
-/** What a member reports about itself and its followers, for people and monitoring. */
+/**
+ * What a member reports about itself and its followers, for people and monitoring. An `lsn` numbers the entries of the
+ * replicated journal, an epoch is the term of one leader, and a store is the disk of a member. An entry becomes durable
+ * on this disk, committed once all in-sync members have it, and then applied, so that readers see it.
+ */
 import type { Context } from './context.js'
 import type { Follower } from './follower.js'
 import type { Leader } from './leader.js'
@@ -8,6 +12,7 @@ import type { Takeover } from './takeover.js'
 
 export interface FollowerStatus extends MemberStore {
   readonly inSync: boolean
+  /** The last entry on the follower's disk. */
   readonly heldLsn: number
   /** The epoch of that entry; undefined if the journal here does not reach back to it. */
   readonly heldEpoch: number | undefined

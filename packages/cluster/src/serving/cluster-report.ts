@@ -1,6 +1,10 @@
 /**
  * The status of a cluster as one member knows it, for programs. `cluster-sentences.ts` describes it
  * for people.
+ *
+ * It combines the member's own `replica` with what gossip has heard of the others. Gossip *suspects* a member that has
+ * been silent for unusually long. An `lsn` numbers the entries of the replicated journal, and `heldLsn` is the last one
+ * on a member's disk. A leader knows that of its followers directly, so its number comes before that of gossip.
  */
 import type { ClusterMember, ClusterStatus } from '@goethe/protocol'
 import type { ClusterMemberStatus } from '../cluster-member.js'

@@ -1,5 +1,6 @@
 /**
- * A connection that this process opens to a peer: name resolution, TCP or TLS, and the handshake.
+ * A connection that this process opens to a peer: name resolution, TCP or TLS, and the handshake. In that, this side
+ * sends 'hello' and gets the peer's. It then sends its 'proof' of the shared secret, and gets the peer's.
  */
 import { type Socket, connect as connectTcp } from 'node:net'
 import { connect as connectTls } from 'node:tls'

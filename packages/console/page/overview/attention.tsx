@@ -120,6 +120,7 @@ function useWorkflowRows(): JSX.Element[] {
       </li>,
     ]
   }
+  // A run is owing if it was stopped with undos left, and held while no worker has code that fits it.
   return failures.map(({ topic, count, isPartial, owing, held, heldBecause }) => {
     const href = linkTo(['workflows'], { topic, state: 'failed' })
     return (

@@ -110,6 +110,7 @@ function TopicRow({ topic, list }: { topic: string; list: Names | undefined }): 
   const isReadable = may('read', topic)
   const { result } = useAnswer<TopicDescription>(
     isReadable ? pathOf(['v1', 'topics', topic]) : undefined,
+    // A new `version` repeats the request, and `useHeld` keeps the old value while the row is off the screen.
     { version: useHeld(list, !isVisible) },
   )
   const arrival = result?.lastArrivedAt

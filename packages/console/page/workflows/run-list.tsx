@@ -21,12 +21,14 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
   const { query } = route.use()
   const { workflow, tag, after } = query
   const tab = tabs.find((one) => one === query['state'])
+  // Two tabs are no states. A run is owing if it was stopped with undos left, and held while no worker's code fits it.
   const owing = tab === 'owing'
   const held = tab === 'held'
   const state = owing || held ? undefined : tab
   const linkWith = (changes: typeof query | Record<string, undefined>): string =>
     linkTo(['workflows'], { ...query, after: undefined, ...changes })
   const counts = useCounts(topic, workflow)
+  // Why no run can go on, if the journal's consumer is paused or has no worker.
   const standstill = useStandstill(topic)
   const { result, problem } = useAnswer(JSON.stringify([topic, tab, workflow, tag, after]), {
     load: async () => (await runsOf(topic)).list({ state, owing, held, workflow, tag, after }),

@@ -80,6 +80,7 @@ class Attempt {
     if (this.#isAcknowledged) return undefined
     const { event } = this.delivery
     // The program may have replaced the error of `data`. Or it has read another event, as `decide` does.
+    // `wasAsked` is true if the program has asked for `data` of this event.
     const eventError = CheckedEvent.wasAsked(event)
       ? CheckedEvent.newerVersionErrorOf(event)
       : undefined

@@ -4,7 +4,8 @@
  * the schema gives its own output back, and a read lets no transform change a stored value.
  *
  * The check runs the schema on the stored output, and compares the result with it. A `Fit` is what that yields: the
- * differences, or the schema's issues.
+ * differences, or the schema's issues. With issues, it is also `typed` if the schema gives a result all the same, as
+ * valibot does for data that only breaks a rule such as a length.
  */
 import { ArgumentError } from '@goethe/core'
 import { warn } from '@goethe/core/internal/warnings'
@@ -60,6 +61,7 @@ export class OutputCheck {
   /** Throws ArgumentError unless the schema gives a new output back. */
   assertKept(value: unknown, input: unknown): void {
     const fit = fitOf(this.#run, value)
+    // Only what the input had must stay. A time stamp that each run makes anew may differ.
     if ('output' in fit && changesOfGiven(input, fit).length === 0) return
     throw new ArgumentError(
       `The schema of '${this.#type}' ${'output' in fit ? 'changes' : 'refuses'} its own output, so it cannot check ` +

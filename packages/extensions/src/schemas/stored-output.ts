@@ -87,6 +87,7 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
   return { json, kinds }
 }
 
+/** Runs the schema on the JSON of its own output. `isOwnInput` says that this gives the same output again. */
 function trialOf(data: CheckedData, json: string): Trial {
   let verdict: Verdict = { issues: [] }
   const watched = watch(json, (input) => (verdict = data.run(input)))

@@ -169,6 +169,7 @@ export class EventParser {
     } catch (error) {
       if (!(error instanceof InputError) || error instanceof RepeatedHourError) throw error
     }
+    // A gap stands for a row whose time or topic is unknown, and which may have belonged to the first pass.
     if (!isCounted() && this.#options.skipBadRows) hour.order.addGap()
   }
 

@@ -38,6 +38,8 @@ export function exportedRecordParser(
     const payload = payloadOf(json, place)
     if (typeof topic === 'string' && idTime !== undefined && payload !== undefined) {
       const time = exactTimeOf(idTime, writtenTimeOf(json, times, place, topic))
+      // Records are what the log itself writes into metadata, as for a dead letter or a redaction. An append renames
+      // them unless it has `keepRecords`, for which the `true` stands here.
       const joined = joinedAttributes(attributesOf(json, place), attributes, place, true)
       const isRecord =
         isOwnTopic(topic) ||

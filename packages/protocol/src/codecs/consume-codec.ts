@@ -1,7 +1,8 @@
 /**
  * Hand-written codec for the messages of Consume, because it carries every delivery and acknowledgement. Consume is a
  * stream in both directions. The worker's program sends commands, and the server sends reports. Both refer to a
- * delivery by its number on the stream. `fields` has the protobuf tags of consume.proto.
+ * delivery by its number on the stream. `fields` has the protobuf tags of consume.proto. A tag is the field's number,
+ * and below it three bits for the wire type.
  */
 import type { GoetheError } from '@goethe/core'
 import type { EventAttributes } from '@goethe/core/internal/api'
@@ -219,6 +220,7 @@ export function decodeConsumeCommand(bytes: Uint8Array): ConsumeCommand {
     ping: undefined,
   }
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
+    // Without the wire type, because a list of numbers may come packed or one by one.
     const unpacked = tag & ~7
     if (tag === fields.request.open) command.open = fromBinary(ConsumeOpenSchema, reader.view())
     else if (tag === fields.request.credit) command.credit = reader.varint()
@@ -311,6 +313,7 @@ function deliverySize(delivery: SentDelivery): number {
   const ms = carriedMs(attributes)
   return (
     varintFieldSize(number) +
+    // The id has a tag and eight bytes.
     9 +
     varintFieldSize(sequence) +
     varintFieldSize(attempt) +

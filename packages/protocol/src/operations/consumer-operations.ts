@@ -1,4 +1,8 @@
-/** The operations on a consumer and on one dead letter, for the table in `operations.ts`. */
+/**
+ * The operations on a consumer and on one dead letter, for the table in `operations.ts`. The client calls `request` and
+ * `result`, and the server calls `serve`. In a cluster, a follower forwards a 'write' or a 'leader-read' to the leader.
+ * `within` restricts a call to the consumers whose topics the server's caller may change.
+ */
 import { create } from '@bufbuild/protobuf'
 import type { ConsumerDescription } from '@goethe/core'
 import { withJson } from '@goethe/core/internal/api'

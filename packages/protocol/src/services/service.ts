@@ -60,7 +60,7 @@ export interface Method<Request, Response> {
   responseStream: boolean
   request: Codec<Request>
   response: Codec<Response>
-  /** The cost of a request's bytes; see `costOfMessage`. */
+  /** Estimates the memory that a request takes once it is decoded. It stops counting beyond `costMax`. */
   costOf?: (bytes: Uint8Array, costMax: number) => number
 }
 

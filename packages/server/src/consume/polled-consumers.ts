@@ -47,6 +47,8 @@ export class PolledConsumers {
       void this.#remove(entry)
     }
     const isExclusive = name !== undefined
+    // The role is this server's as the one writer of the log, which a successor may have taken. Only a named instance
+    // with an order or a limit watches it. With a limit, it gets its name, by which a restarted log finds its slots.
     const role = isExclusive && (isOrdered || isLimited) ? this.#registry.role : undefined
     const instance = new PolledConsumer(
       consumer,

@@ -114,6 +114,7 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
         continue
       }
       bytes += size
+      // The extra one keeps the bytes counted until the loop below has begun all parts.
       let left = parts.length + 1
       const onSettled = (): void => {
         if (--left > 0) return
@@ -130,7 +131,7 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
       }
     }
   } finally {
-    // OrderedResponses all appends that have begun, even while the server stops.
+    // This responds to all appends that have begun, even while the server stops.
     await responses.all()
   }
 }
@@ -225,6 +226,7 @@ function appendPart(
 ): Promise<StreamedReceipt> {
   const { topic, expect, unless, producer, keepRecords, also } = part
   const time = timeOf(part)
+  // `also` has the further parts of an `appendAll` that came on a stream.
   if (also !== undefined) {
     return log
       .appendAll([part, ...also].map(entryOf), part.idempotency)

@@ -4,6 +4,9 @@
  *
  * A page normally has stored blocks. If the request has `load`, a complete page may have the more compact list of
  * events `loaded` instead.
+ *
+ * A *point* names a state of the log's history. A client passes its last one when it continues, so that `continuity`
+ * can refuse a read that would skip events after the writer of a bucket was replaced.
  */
 import { topicsOfCursor } from '@goethe/core/internal/arguments'
 import type { BlockRange } from '@goethe/core/internal/format'
@@ -54,6 +57,7 @@ export async function openCursorWithPage(
   }
   if (pageLimit) read.limit = pageLimit
   const page = await pageOf(call, { number: 0n, read, load: false })
+  // This saves the client from asking whether a trim has removed events that the cursor has not handled.
   opened.pageIsChecked = !skipTrimmed && (await hasMissedNothing(() => cursor))
   opened.page = eventLogMethods.readPages.response.encode([page])
   return opened

@@ -67,6 +67,7 @@ const headFieldsMax = 256
 export async function startHttp(context: ServerContext, tls?: ServedTls): Promise<Listener> {
   const app = await createApp(context, tls)
   const { host, port } = context.config.http
+  // Connections that have sent nothing yet would delay the stop, so this closes them then.
   const unheard = new UnheardConnections(app.server)
   app.server.on('request', ({ socket }) => {
     unheard.heard(socket)
@@ -104,6 +105,7 @@ export async function createApp(
   context: ServerContext,
   tls: ServedTls | undefined,
 ): Promise<FastifyInstance> {
+  // `mount` is set if the requests come from the application's own HTTP server.
   const { config, mount } = context
   const app = fastify(serverOptions(config, tls)) as unknown as FastifyInstance
   renewCertificate(app, tls)

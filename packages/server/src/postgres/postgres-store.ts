@@ -21,7 +21,7 @@ interface PostgresStoreOptions {
     readonly checkPool: PostgresPool
     readonly close: LogStore['close']
   }
-  /** A mounted handler asks the database only for its requests. */
+  /** A mounted handler serves within the application's HTTP server. It asks the database only for its requests. */
   readonly isMounted?: boolean
 }
 
@@ -47,6 +47,7 @@ export async function postgresStore(
     metrics.commit(commit)
   })
   steps.done('count of commits', async () => stopCounting())
+  // All servers of the log share this secret for their tickets. A mounted handler takes no tickets.
   const secret = isMounted ? undefined : await access.secret()
   // The application's pool may be busy, which must not fail its start.
   const first = await inspectLog(checkPool, schema, log.id, {

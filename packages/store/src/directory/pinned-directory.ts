@@ -23,7 +23,7 @@ export const lockName = 'goethe.lock'
 const watchMs = 1000
 
 export class PinnedDirectory {
-  /** See `absolutePath`. Use it in messages, and `pathOf` for files. */
+  /** The absolute path, if possible without links. Use it in messages, and `pathOf` for files. */
   readonly path: string
   readonly #address: string
   readonly #directory: PinnedInode

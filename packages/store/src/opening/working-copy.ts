@@ -129,6 +129,7 @@ export class WorkingCopy {
     // The opening reports a damaged state. It continues an erasure, and cuts the segments behind the checkpoint.
     const state = await readState(folder).catch(() => undefined)
     const firstChanged = state?.mustErase ? 0 : (state?.flushed.segment ?? Infinity)
+    // `isAnybodys` is true for the operating system's files. A run is a file of the event index, and never changes.
     for (const name of names.filter((one) => !isAnybodys(one))) {
       const isSealed = isRunName(name) || (segmentNumber(name) ?? Infinity) < firstChanged
       await this.#add(join('segments', name), mayLink && isSealed)

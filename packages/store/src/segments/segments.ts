@@ -1,4 +1,10 @@
-/** The files of a store, in the order in which they were written. */
+/**
+ * The files of a store, in the order in which they were written. Each write adds a *group* to the current segment.
+ *
+ * The *state* is the stored list of segments. Its position `flushed` is the checkpoint, before which LevelDB's tables
+ * have everything. Of a segment's bytes, `end` are written, `durable` are synced, and `live` are values in use. It
+ * `hasUnused` if it may have others, and `mayBeTorn` if its erasure was interrupted.
+ */
 import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
@@ -52,6 +58,7 @@ export class Segments {
   private constructor(store: PinnedDirectory, mark: Uint8Array) {
     this.#store = store
     this.directory = join(store.path, folderName)
+    // `mark` is the store's random id. Reads use the thread pool while they take more than 2 ms on average.
     this.#context = { mark, reads: new Pace(2), onOpen: (segment) => this.#noteOpen(segment) }
   }
 

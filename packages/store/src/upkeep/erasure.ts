@@ -1,4 +1,10 @@
-/** Erases from the segments what was deleted or replaced before some moment. */
+/**
+ * Erases from the segments what was deleted or replaced before some moment.
+ *
+ * Two users may still need a segment: the *journal* of a cluster member, and the *backlog* of writes (groups) that wait
+ * for an upload to a bucket. `firstNeeded` is the first segment that they need. A backlog that *lapses* is given up.
+ * The store's checkpoint must pass a segment before its erasure, because a recovery could not read it afterwards.
+ */
 import { syncDirectory } from '../system/files.js'
 import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
@@ -33,6 +39,7 @@ export async function erase(
     repairs: parts.splitKeys.repairs,
     due: [...segments.detached, ...segments.all]
       .filter(({ number }) => number < before && number <= writer.applied.segment)
+      // With `mustCount`, a crash has left it unknown which values are in use.
       .filter(({ hasUnused }) => hasUnused || checkpoints.state.mustCount)
       .map((segment) => ({ segment, changes: segment.changes })),
   }))
@@ -60,6 +67,7 @@ export async function erase(
       const isErased = await segments.walkInTurn(segment, () =>
         eraseNoted(parts, checkpoints, segment, moment),
       )
+      // False says that LevelDB has split the versions of a key, so that the snapshot may show a deleted value.
       if (isErased === false) return last + 1
       if (segment.changes === changes) segment.hasUnused = false
     }

@@ -1,4 +1,10 @@
-/** Turns a batch into a group for a segment, and a written group into entries for LevelDB and postings. */
+/**
+ * Turns a batch into a group for a segment, and a written group into entries for LevelDB and postings.
+ *
+ * A *group* is what one write adds to a segment file. A *large* value stays only there, and LevelDB gets a pointer to
+ * it. *Postings* are the entries of the event index. The *journal* has the replicated writes of a cluster member.
+ * `live` counts the bytes of a segment that are in use.
+ */
 import type { DerivedIndex } from '../event-index/derived-index.js'
 import { type EncodedGroup, type Operation, encodeGroup } from '../format/group.js'
 import type { JournalEntries } from './journal-entries.js'
@@ -42,6 +48,7 @@ export class BatchGroups {
   constructor(options: BatchGroupsOptions) {
     const { journal, largeBytes, pointers, writtenOnce } = options
     this.#options = options
+    // A value that changes often would leave a copy with each change. A marked one could be taken for a pointer.
     this.#isLarge = (key, value) =>
       journal.has(key) ||
       (value.length >= largeBytes && writtenOnce.has(key)) ||
@@ -52,6 +59,7 @@ export class BatchGroups {
     operations: readonly WriteOperation[],
     { segment, offset, number, durable }: GroupStart,
   ): EncodedGroup {
+    // A value that is part of a journal entry in this segment is not written again. The group says where it is.
     const distanceOf = (value: Uint8Array, entry: Uint8Array): number | undefined => {
       const found = this.#options.journal.offsetOf(value, entry, segment.number)
       return found === undefined ? undefined : offset - found

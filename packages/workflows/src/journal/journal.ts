@@ -132,6 +132,7 @@ export class Journal {
   ): Promise<bigint | undefined> {
     const { events, schedule = [], unschedule } = change
     const unless = { match: wakeUpsAndRecordsOf(id), after: view.fence }
+    // The tag `use` tells this run's events from those of other runs with the same id.
     const payloads = events.map((event) => (runIdOf(event) === id ? withUse(event, use) : event))
     const timers = schedule.map((timer) => ({ ...timer, event: withUse(timer.event, use) }))
     const own = { topic: this.topic, payloads, unless, schedule: timers, unschedule }
@@ -194,7 +195,7 @@ export async function ifAllowed<Result>(call: Promise<Result>): Promise<Result |
   }
 }
 
-/** No worker needs the reports of progress. */
+/** No worker needs the reports of progress. A quiet wake-up means the same to its run, but no worker gets it. */
 const loadedTypes = [...withQuiet(wakeUpTypes), ...recordTypes]
 
 function wakeUpsAndRecordsOf(id: string): EventQuery {

@@ -1,6 +1,8 @@
 /**
  * Implements `counts`. The journal has no index of states, so this reads candidates: the events or timers that a run in
  * the wanted state must have. A list uses the same candidates, so that the two agree.
+ *
+ * A run is owing if it was stopped with undos left, and held while no worker has code that fits its stored operations.
  */
 import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/internal/arguments'
 import type { Journal } from '../journal/journal.js'
@@ -74,6 +76,7 @@ async function finalEnds(
   journal: Journal,
   ends: readonly Candidate[],
 ): Promise<readonly Candidate[]> {
+  // Each type has a quiet form, which means the same to its run, but which no worker gets.
   const types = withQuiet(['Started', 'Retried'])
   let final = ends
   // An id may have thousands of later starts. So this reads the newest ones, and drops their ids from the query.

@@ -10,6 +10,7 @@ import type { Debt } from '../journal/run-state.js'
 import { storableValue } from '../values/value.js'
 
 export interface Undoable extends Pick<Debt, 'kind'> {
+  /** The undo that the operation has declared, in the form that the journal stores. */
   readonly debt?: Debt
 }
 

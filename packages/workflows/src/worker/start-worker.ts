@@ -1,6 +1,10 @@
 /**
  * Puts a worker together from consumers. One executes runs. One for each watched topic wakes the runs that wait for its
  * events (the router). One for each topic of `on` starts runs.
+ *
+ * A *wake-up* is an event of the journal that makes a worker execute its run. The event `sweepDue` starts a *sweep*,
+ * which removes old finished runs. A worker with a rate gets it through a further consumer, the sweeper, so that it
+ * does not count against the rate.
  */
 import { ArgumentError, type EventHandler } from '@goethe/core'
 import {
@@ -102,7 +106,7 @@ function executing(
   const { journal, settings } = parts
   const { concurrency, limit, priority, ackTimeoutMs, handlerTimeoutMs } = options
   const consumer = journal.log.consumer(journal.topic, executorName, {
-    // Both queries have all wake-ups.
+    // This lets the workers of one program differ in `match`. Both queries have all wake-ups.
     ...anyMatch,
     match: { types: hasRate(options) ? wakeUpTypes : [...wakeUpTypes, sweepDue] },
     orderBy: 'run',

@@ -40,7 +40,10 @@ export class AppendSeries {
     return false
   }
 
-  /** Resolves when all callers have their results. */
+  /**
+   * Resolves when all callers have their results. Each element has the attempts of one batch. `expires` rejects its
+   * callers once their deadline has passed. `awaitsRetry` pauses and resolves with true, or gives them their result.
+   */
   async send(series: readonly BatchAttempts[]): Promise<void> {
     let left = [...series]
     while ((left = left.filter((one) => !one.expires())).length > 0) {
@@ -60,6 +63,7 @@ export class AppendSeries {
       const left: BatchAttempts[] = []
       for (const one of series) {
         one.noteFailure(failure)
+        // `maySend` is false if another attempt could store the events twice.
         if (one.maySend || (await one.awaitsRetry(failure))) left.push(one)
       }
       return left

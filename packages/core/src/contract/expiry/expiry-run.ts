@@ -112,6 +112,7 @@ export class ExpiryRun {
         ? await firstHeldLetter(this.#log, topic, before, holdBound)
         : undefined
       if (heldId !== undefined) this.#withHeldLetters.add(sourceOf(topic))
+      // `isExpiry` says that the id stands for an age, so the topic's dead letters go as in a trim by time.
       const options = { before: heldId ?? before, isExpiry: true }
       const trimmed = await this.#log.trim(topic, options)
       this.#result.events += trimmed.count

@@ -9,7 +9,7 @@ import { readsTopic } from '../arguments/position.js'
 import type { RecordReader, RecordWriter } from './record.js'
 
 export interface InheritedWork {
-  /** The cursors from which the consumer has inherited, with the sessions that they had then. */
+  /** The cursors from which the consumer has inherited, each with its session then. That grows with each takeover. */
   readonly sources: readonly { readonly topics: string; readonly session: number }[]
   /** The events to skip. An entry goes once the position has passed it. */
   readonly finished: readonly FinishedEvents[]

@@ -47,6 +47,7 @@ export class WorkPreparation {
       for (const part of work.parts) {
         const { topic, producer } = part
         if (this.#states.loadNow(topic) === undefined) return false
+        // `isFree` and `areKnown` are false if the check of the condition, or of the keys, has to wait for a read.
         if (part.unless !== undefined && !this.#conflicts.isFree(part)) return false
         if (!this.#keys.areKnown(part)) return false
         if (producer === undefined) continue

@@ -31,6 +31,7 @@ export function areReleased(consumer: string, { updatedAt }: CursorRecord): bool
   return consumer === replayConsumer && updatedAt === 0n
 }
 
+/** What the deletion of that cursor leaves. The higher session fences its readers. */
 export function releasedNotes(notes: CursorRecord): CursorRecord {
   return { ...notes, updatedAt: 0n, hold: false, session: notes.session + 1 }
 }
@@ -88,10 +89,12 @@ async function lettersIn(
   return { topic, letters }
 }
 
+/** A text that changes when more dead letters go back to the consumer. */
 function extentOf(replays: readonly StoredReplays[] = []): string {
   return replays.map(({ topic, firstId, ahead }) => [topic, firstId, ahead.spans.at(-1)?.to]).join()
 }
 
+/** Takes these letters out of the acknowledged ranges. That may move the position back before the first of them. */
 function withoutNotes(notes: CursorRecord, letters: readonly EventReference[]): CursorRecord {
   if (letters.length === 0) return notes
   const ranges: SequenceRange[] = []

@@ -54,6 +54,7 @@ export function seekTagNow(
   const tag = match.items.length === 1 ? match.items[0]!.tags[0] : undefined
   const state = index && tag && !store.isDeleting ? states.loadNow(topic) : undefined
   if (index === undefined || tag === undefined || state === undefined) return undefined
+  // This path serves only a topic that is known to have events out of order.
   if (times.topics.hasNow(topic) !== true) return undefined
   times.assertIntact()
   const floorMs = floorOf(state.record)
@@ -79,6 +80,7 @@ export function seekTagNow(
   if (best === null || (floorMs !== undefined && best.ms < floorMs)) return []
   const event = firstEventNow(index, topic, match, best.id, best.id)
   if (event?.id !== best.id || !isMatch(match, event.attributes)) return undefined
+  // Only an event that is out of order carries a time. This checks that the right index has named the event.
   const expectedMs = best === listed ? best.ms : undefined
   return carriedMs(event.attributes) === expectedMs ? [event] : undefined
 }
@@ -103,6 +105,8 @@ function nearestEntry(
     if (section.lastMs < firstMs || section.firstMs > lastMs) continue
     const directory = times.directoryNow(section)
     if (directory === undefined) return undefined
+    // Pages count from 1, and 0 says that none begins before the key. A null page does not exist, and an undefined one
+    // needs a wait. Each entry has `entryWords` words, of which the first is the hash of its list.
     const number = directory.pageBefore(key)
     let page = number === 0 ? null : times.pageNow(section, directory, number)
     let at = page ? (countBelow(page.words, entryWords, key) - Number(reverse)) * entryWords : 0

@@ -74,6 +74,7 @@ export class TopicWalk {
     const to = reverse ? at + 1 : Math.min(at + needed, count)
     const index = this.#store.eventIndex!
     const highId = stored.isMerged ? lastId : lastId - BigInt(count - from)
+    // `edgeOf` finds the first edge with at least this id and index, or with `true` the last one with at most these.
     const start = index.edgeOf(stored, highId, from, true)
     return this.#readSlice(stored, start, start && index.edgeOf(stored, start.id + 1n, to, false))
   }

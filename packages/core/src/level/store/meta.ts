@@ -1,6 +1,8 @@
 /**
  * The log's metadata: its format, its id, its time index, its retention time, its upgrade, an import in progress, and how far
  * small blocks were merged.
+ *
+ * The log's *history* is the series of its changes. It consists of named *spans*, and a *point* names one state in it.
  */
 import { GoetheError, damageError } from '../../contract/errors.js'
 import { isKnownFormat } from '../../contract/format/features.js'

@@ -31,7 +31,10 @@ interface FeedOptions {
    * time in its `id` field, because the browser needs both to continue after it.
    */
   isInTimeOrder?: boolean | undefined
-  /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
+  /**
+   * Adds the field `point` before each batch of server-sent events. Browsers skip it. It names a state of the log's
+   * history, by which the successor of a bucket's writer can refuse a read that would skip events.
+   */
   continuity?: Continuity | undefined
   /** Fires when the server stops. The feed then says so and ends. */
   stopping: AbortSignal

@@ -1,4 +1,4 @@
-/** Answers reads of a stream: at once, when there are new events, or as server-sent events. */
+/** Answers reads of the Durable Streams protocol: at once, when there are new events, or as server-sent events. */
 import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
@@ -30,7 +30,7 @@ export interface StreamRead {
   readonly stream: Stream
   /** Undefined for the present end. */
   readonly from: StreamPosition | undefined
-  /** The cursor that the client got last. */
+  /** The last cursor that the client got. In this protocol, that is a number which keeps caches from repeating. */
   readonly cursor: string | undefined
 }
 
@@ -107,6 +107,7 @@ export async function sendSse(
 ): Promise<FastifyReply> {
   const { stream, from = tailOf(stream) } = read
   const { contentType, ttlSeconds = Infinity } = stream.record
+  // Each heartbeat keeps the stream from expiring, so it comes after half of the stream's time to live.
   const quietMs = Math.min(context.config.keepalive.timeMs, Math.max(ttlSeconds * 500, 500))
   const wait = waitOf(context, request, read, quietMs)
   const pages = livePages(streams, stream, from, wait)

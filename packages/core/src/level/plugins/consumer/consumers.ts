@@ -1,6 +1,10 @@
 /**
  * The plugin that makes a queue of the log: workers that share a cursor, their retries and limits, and their dead
- * letters. `consumer-group.ts` runs one consumer.
+ * letters. `consumer-group.ts` runs one consumer, and a *group* is that consumer in memory, with all its workers.
+ *
+ * The option `hold` is stored in the background, and `holds.after` makes a call wait for that. `access.edit` makes an
+ * import wait for a write of several steps. If a call has written nothing, `confirmed` checks that this log still leads
+ * its cluster. A star check catches a topic name that looks like a pattern, such as 'order-*'.
  */
 import type {
   ConsumerDescription,

@@ -76,6 +76,7 @@ export class LabelMerges {
 
   #isDue(): boolean {
     const { recent, unknown } = this.#context.index
+    // `unknown` has the recent commits whose labels are damaged. Their section needs a rebuild, which may have to wait.
     if (unknown.length > 0 && this.#pauseLeft > 0) return false
     return recent.count >= recentLabelsMax || recent.blockCount >= recentLabelBlocksMax
   }
@@ -170,6 +171,7 @@ export class LabelMerges {
     const partBits = Math.ceil(Math.log2(bits.reduce((sum, one) => sum + 2 ** one, 0)))
     const { level, lastId } = sources.at(-1)!
     const section = { level: level + 1, lastId, blocks, partBits }
+    // A group has the labels whose hashes share the first `shared` bits, so it consists of whole parts of each source.
     const shared = Math.min(...bits)
     const groups = new Map(
       [...rebuilt].map(([one, labels]) => [one, distribute(labels.all(), 0, shared)]),
@@ -239,6 +241,7 @@ export class LabelMerges {
     return { type: 'put', key, value: encodeSection(section) }
   }
 
+  /** Replaces the key 's' of a live section by the key 'd', which says that its parts have yet to be deleted. */
   #replaced(section: Section): StoreOperation[] {
     const { labels } = this.#context.store.keyspaces
     return [
@@ -263,7 +266,10 @@ async function firstBlockId(store: Store, [key, value]: StoreEntry): Promise<big
   return ids.reduce((one, other) => (one < other ? one : other), trailingId(key))
 }
 
-/** The entries of consecutive parts; parts without labels have none. */
+/**
+ * The entries of consecutive parts; parts without labels have none. A label that a large share of all blocks has is
+ * stored only with the range of those blocks.
+ */
 function partOperations(
   { store, format }: LabelMergesContext,
   section: Section,

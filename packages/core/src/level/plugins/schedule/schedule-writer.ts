@@ -135,6 +135,8 @@ export class ScheduleWriter {
       }
       for (const added of changes.added) {
         const name = waitingName(added.topic, added.key)
+        // Two fields of the metadata serve the starts of workflows. With `$keepsFormer`, an event replaces none that
+        // waits under its key, and `$scheduledAfter` gets the log's last id.
         if (keepsFormer(added) && this.#isWaiting(name, stored)) continue
         const former = this.#remove(name, stored, operations)
         const event = withScheduledAfter(added, lastId)

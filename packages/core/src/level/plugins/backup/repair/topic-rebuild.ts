@@ -5,6 +5,10 @@
  * A `Remnant` is the last known version of a key in the damaged store (`remains`). It `isDoubtful` if a damaged file
  * may have had a later version, and `isForgotten` if the log had lost it without notice and may have gone on without
  * it. The `survey` knows the blocks that any entry mentions, also lost ones.
+ *
+ * The `chain` writes the accepted blocks to the new log. A block `fits` it unless later ones have used its sequences. A
+ * forgotten block that does not fit is *displaced*: it goes into a topic `TOPIC.recovered-N`. A key has *vanished* if
+ * it is gone without a trace of its deletion, and it is 'outdated' if only an earlier value is left.
  */
 import type { EventReference } from '../../../../contract/api/cursor-api.js'
 import type { Block } from '../../../../contract/format/block.js'
@@ -106,6 +110,7 @@ class TopicRebuild {
       if (nextId !== undefined && trailingId(found.key) >= nextId) continue
       const remnant = (isRecordCertain && (await this.#neverRemoved(found, nextId))) || found
       if (remnant.state === 'deleted') this.#hasDeletedStart = true
+      // A merged block that is damaged can be made again, if copies of all its events are left.
       const block =
         (await intactBlock(this.#topic, remnant)) ??
         (await mergedAgain(this.#rebuild, this.#topic, remnant, startOf(this.#record).id))
@@ -148,6 +153,7 @@ class TopicRebuild {
     // The note may be lost as well, and earlier versions wrote none.
     if (this.#mayUndoRedaction === undefined) {
       const surplus = await surplusBytes(this.#rebuild, this.#topic, this.#record)
+      // Blocks with more bytes than the index has counted still have content that was redacted.
       this.#mayUndoRedaction = (surplus ?? 0) > 0
       if (this.#mayUndoRedaction) {
         const message =
@@ -164,6 +170,7 @@ class TopicRebuild {
     const isFirstLost = last.sequence === 0 && this.#record !== unknownRecord
     let end = isFirstLost ? { id: createdId, sequence: 1 } : last
     let highest = 0
+    // The time index, the producers and the cursors name events. The id is 0 if they know only the sequence.
     for await (const { id, sequence } of namedEvents(this.#rebuild, this.#topic, createdId)) {
       if (id === 0n) highest = Math.max(highest, sequence)
       else if (id > end.id && sequence > end.sequence) end = { id, sequence }

@@ -70,6 +70,7 @@ export class RecordsImport {
   async begin(): Promise<void> {
     const { trim } = this.#context
     const { deletions, trims, records } = this.#plan
+    // The goal names this export. No older one can complete an import that has removed events.
     if (deletions.length + trims.length > 0) await this.#batch.writeGoal()
     else await this.#batch.write({ complete: false })
     for (const topic of deletions) await deleteTopic(trim, topic)
@@ -92,6 +93,7 @@ export class RecordsImport {
     await this.#batch.writeIfFull()
   }
 
+  /** Sets the retention of a topic that has no events yet. */
   earlyRetention(topic: string, retention: Retention | null): void {
     this.#unmatchedRetentions.delete(topic)
     for (const operation of this.#context.trim.earlyRetentions.operations(topic, retention))
@@ -130,7 +132,9 @@ export class RecordsImport {
     key: Uint8Array,
     bytes: Uint8Array,
   ): Promise<void> {
+    // This log has deleted such a topic itself.
     if (this.#plan.skipped.has(topic)) return
+    // Both sides are sorted by key, so the stored records before this key are those that the export lacks.
     const value = await stored.passTo(key, this.#remove)
     if (value !== undefined && compareBytes(value, bytes) === 0) return
     this.#batch.add({ type: 'put', key, value: bytes.slice() }, key.length + bytes.length)

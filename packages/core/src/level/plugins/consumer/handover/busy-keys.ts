@@ -4,6 +4,8 @@
  * gets an event with such a key. Or it is a value of `limitEach`, of which each handler uses a slot. A key can be both.
  *
  * A claim names keys and not events, because an earlier event of the key comes again if its ack was not stored.
+ *
+ * An *instance* is a worker, and the *group* is the consumer with all its workers. A claim ends unless it is renewed.
  */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import type { Clock } from '../../../../contract/clock.js'

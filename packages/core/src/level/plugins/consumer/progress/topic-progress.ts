@@ -7,7 +7,10 @@ import { PostponedEvents } from '../../../../contract/format/postponed-events.js
 import { SequenceRanges } from '../../../../contract/format/sequence-ranges.js'
 import type { Progress } from './progress.js'
 
-/** Progress by sequences, for a consumer of one topic. An event is *settled* once it needs no further delivery. */
+/**
+ * Progress by sequences, for a consumer of one topic. An event is *settled* once it needs no further delivery. A
+ * *group* is the consumer in memory, so an earlier group is one that has stored the record, as before a restart.
+ */
 export class TopicProgress implements Progress {
   /** All events up to this one are settled, and `record` has returned that. */
   #position: EventReference
@@ -50,6 +53,7 @@ export class TopicProgress implements Progress {
     return this.#position.id
   }
 
+  /** Notes the next event that was read, and returns it unless it is settled. */
   read(event: LogEvent): LogEvent | undefined {
     const { id, sequence } = event
     const from = this.#read + 1
@@ -61,6 +65,7 @@ export class TopicProgress implements Progress {
     return sequence > this.#position.sequence && !this.#settled.has(sequence) ? event : undefined
   }
 
+  /** Notes that the unread events up to this one do not match. Returns false if there are none. */
   pass({ id, sequence }: EventReference): boolean {
     if (sequence <= this.#read) return false
     this.#skip(this.#read + 1, sequence, id)
@@ -99,6 +104,7 @@ export class TopicProgress implements Progress {
     )
   }
 
+  /** Takes an attempt back, because the program never received the event. */
   takeBack({ sequence }: EventReference, attempt: number): void {
     this.#attempts.takeBack(sequence, attempt)
     this.#countsTooMany = true
@@ -110,6 +116,7 @@ export class TopicProgress implements Progress {
     this.#settled.add({ from: sequence, to: sequence, toId: id })
   }
 
+  /** Moves the position past the settled events that follow it, and returns the record to store. */
   record(before: CursorRecord, updatedAt: bigint, nowMs: number): CursorRecord {
     const next = this.#settled.takeFrom(this.#position.sequence + 1)
     if (next !== undefined) {

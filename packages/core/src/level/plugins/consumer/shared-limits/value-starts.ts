@@ -1,7 +1,8 @@
 /**
  * The recent starts of each value of `limitEach`, for all consumers of a log. A delivery leaves only when its start is
  * stored, so a restart resets no rate. Each value has a record of its own, so a start costs the same with any number of
- * values. The record goes when its windows are empty.
+ * values. The record goes when its windows are empty. A *start* is that of a job, and a *window* has the starts within
+ * the `perMs` of one rate.
  *
  * Memory and the store know a value only by a hash. That could still confirm a guess, so a redaction deletes the record.
  */
@@ -232,6 +233,7 @@ export class ValueStarts {
     if (value === undefined || value.isErased) return { type: 'del', key }
     const moment = momentOf(this.#context)
     const recent = value.starts.windows(moment.nowMs)
+    // The reserved starts are stored as if they came at the latest time for which they are valid.
     const windows = withStarts(recent, value.starting, moment.nowMs + limitCorrectionMs)
     return { type: 'put', key, value: encodeLimit({ slots: new Map(), windows }, moment) }
   }

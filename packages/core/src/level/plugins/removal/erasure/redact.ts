@@ -43,7 +43,10 @@ export interface RedactContext extends SearchContext {
   untagJobs(redact: Redactor, keptTags: ReadonlyMap<bigint, readonly string[]>): void
 }
 
-/** See `EventLog.redact`. */
+/**
+ * Redacts the matching events, and counts them. It goes through the scheduled events, the stored ones, and their copies
+ * in consumers and dead letters. It then erases the traces in reports and limits, and the bytes that trims have left.
+ */
 export async function redactEvents(
   context: RedactContext,
   topics: TopicSelector,

@@ -65,6 +65,7 @@ export class Erasures {
   readonly #waiters = new Set<Waiter>()
   /** Returns why this log erases nothing, if so. */
   #refusal: (() => GoetheError) | undefined
+  /** False while an erasure must not drop the writes that wait for an upload; see `insist`. */
   #insists: boolean
   readonly #elapsedMs: () => number
   /** The time by which the deferred run must begin; undefined if the planned run is a retry. */
@@ -124,7 +125,7 @@ export class Erasures {
     this.#job.postpone(Math.max(Math.min(compactionDelayMs, this.#latestMs - nowMs), 0))
   }
 
-  /** See `EventLog.waitForErasure`. */
+  /** Begins the pending erasures at once, and resolves when their bytes have left the files. */
   async wait({ signal, upTo = beyondAllIds }: OwnErasureOptions = {}): Promise<void> {
     // A follower may hear of an entry some time after its store has it.
     if (this.#isReplica) await this.load()
@@ -249,6 +250,7 @@ function rangesOf(store: Store, { spans }: PendingErasure): EmptyRange[] {
   const { events } = store.keyspaces
   const { gte, lt } = reportsRange(store)
   const reports = { gte, lte: lt }
+  // Without spans, the erasure covers all events, scheduled events and reports of projections.
   if (spans === undefined) {
     return [
       { gte: events.prefix, lte: within(events.prefix).lt },
@@ -257,6 +259,7 @@ function rangesOf(store: Store, { spans }: PendingErasure): EmptyRange[] {
     ]
   }
   return spans.map((span) => {
+    // A span may also stand for the reports, or for the scheduled events whose names begin alike.
     if (span.topic === reportsSpan.topic) return reports
     const nameStart = nameStartOfSpan(span)
     if (nameStart !== undefined) return rangeOfWaiting(store, nameStart)

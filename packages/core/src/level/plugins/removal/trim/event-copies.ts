@@ -35,12 +35,16 @@ export class EventCopies {
     const ofAll = redactorOfLetters(topic, throughId, context.now())
     const redact: Redactor = (event) => (event.id === keptId ? undefined : ofAll(event))
     await redactInMemory(context, redact, [topic])
+    // Releases up to 0.13 could store a dead letter as a bare payload, which no search finds. This rejects while one
+    // may be left, and otherwise names the topics that had some.
     const bare = await checkBareLetters(context, topic)
     if (bare.size > 0) await eraseTrimmedRemains(context, (name) => bare.has(name))
     await context.eraseMessages({ type: 'topic', topic })
+    // A note names a topic that has dead letters of another. Earlier versions wrote none, so a log gets them here once.
     const notes = await earlierLetterNotes(context.store)
     if (notes !== undefined) {
       // No search finds trimmed dead letters.
+      // The function selects the topics whose damage makes the call reject.
       await eraseTrimmedRemains(context, () => false)
       await context.committer.change(async () => notes)
     }
@@ -76,6 +80,7 @@ export class EventCopies {
   /** Resolves with the number of dead letters after an id that it has redacted in a topic. */
   async #redactIn(letterTopic: string, redact: Redactor, afterId: bigint): Promise<number> {
     const context = this.#context
+    // `rest` reads the events that the index has left out, because it is full or they are damaged.
     const { ids, rest } = await context.letterIndex.find(context, letterTopic, this.#topic, afterId)
     const count = await redactByIds(context, letterTopic, ids, redact).catch(
       async (error: unknown) => {

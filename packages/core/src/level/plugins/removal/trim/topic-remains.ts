@@ -57,6 +57,7 @@ export class TopicRemains {
 
   /** Call this within the commit if new events go too. A cursor over several topics may hold them. */
   async prepareAgain(): Promise<void> {
+    // Bounded holds keep only the events after this id.
     const boundId = this.#context.holdBoundId()
     const consumer = this.#ifUnused
       ? await holderOf(this.#context, this.#topic, boundId)
@@ -98,6 +99,7 @@ export class TopicRemains {
       // The files may still have the records of events that were scheduled earlier.
       ...erasures.operationsToErase(mayWait ? [events, waitingSpan(nameStart)] : [events]),
     ]
+    // For the log's history, a 'change' is what an import would undo, so it refuses the log. An 'edit' only removes.
     return { operations, effect: scheduled.length > 0 ? 'change' : 'edit' }
   }
 }

@@ -1,7 +1,7 @@
 /**
  * An event is *out of order* if it has a time of its own, and not that of its id. The log has lists of such events, and
  * totals that correct its histograms. This file finds what one step of a trim changes in these, and the latest time
- * among the events that the step removes.
+ * among the events that the step removes. A list is sorted by *place*, a key of millisecond and id.
  */
 import { msOfTime } from '../../../../contract/clock.js'
 import type { Block } from '../../../../contract/format/block.js'
