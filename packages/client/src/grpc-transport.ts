@@ -35,7 +35,9 @@ import type { Operations, Transport } from './transport.js'
 export class GrpcTransport implements Transport<RemoteConsumer> {
   readonly calls: CallsInFlight = new CallsInFlight()
   readonly clock: Clock
+  /** Delays appends while a live read or a consumer asks for the end of the log, so that they come after that end. */
   readonly gate: AppendGate
+  /** Refuses a server before release 0.14, for the calls that such a server would misread. */
   readonly release: ReleaseCheck
   readonly operations: Operations
   readonly #connection: Connection
@@ -78,6 +80,7 @@ export class GrpcTransport implements Transport<RemoteConsumer> {
   ): Promise<Receipt[]> {
     const [first, ...others] = parts.map(appendToSend)
     const whole = { ...first!, also: others }
+    // True if the caller has named a producer or keys. A retry with the client's own producer is no repetition to them.
     const ownProducer = isRepeatable(whole)
     const { also = [], ...receipt } = await this.#sender.append(whole, signal)
     return [receipt, ...also].map((one, index) => {
@@ -127,6 +130,7 @@ export class GrpcTransport implements Transport<RemoteConsumer> {
       }
       return new ReadSource(this.#connection, request)
     }
+    // Only a live read keeps a time as its start. That becomes an id, so that a reconnect finds the same position.
     if (isDate(from)) {
       const search = { consistency, signal }
       const follower = async (): Promise<ReadSource> =>

@@ -2,6 +2,10 @@
  * The work of one leader on the bucket, from its election until it steps down. It claims the bucket, which makes it the
  * only writer, and starts a `Shipper` for the uploads. After a failure it claims again, so no failure ends this work,
  * and none holds up a cluster that has its log.
+ *
+ * The *journal* is the cluster's replicated write-ahead log, and an lsn numbers its entries. Members keep an entry
+ * until `journal.shipped` releases it. If the cluster has no log, the claim first restores the one in the bucket.
+ * `onReady` tells the member that it may open its log: after that restore, or else before the claim.
  */
 import { type BucketStatus, GoetheError, isGoetheError } from '@goethe/core'
 import {
@@ -24,6 +28,7 @@ export class LeaderTurn implements BucketTurn {
   readonly #jobs: Jobs
   readonly #begunAt: number
   readonly #names: EpochNames
+  /** Knows when the members last confirmed this leader. Its `doubtMs` is how long a successor may have been writing. */
   readonly #lead: ConfirmedLead
   /** The last entry that the bucket has. Until the bucket tells, the whole journal counts as missing. */
   #foundLsn = 0
@@ -60,6 +65,7 @@ export class LeaderTurn implements BucketTurn {
     await (await this.#confirmed()).flush()
   }
 
+  /** Uploads this member's writes without asking whether it still leads. Does nothing while the bucket fails. */
   async shipOwn(): Promise<void> {
     if (this.#localStatus().error === undefined) await (await this.#claimed()).flush()
   }
@@ -141,6 +147,7 @@ export class LeaderTurn implements BucketTurn {
             wasRefused: this.#wasRefused,
           })
         : continueAndClaim(settings, leader, (lsn) => (this.#foundLsn = lsn))
+    // `awaited` keeps the process alive while the work runs.
     const shipper = await settings.bucket.awaited(claim).catch((error: unknown) => {
       this.#wasRefused ||= isGoetheError(error, 'GOETHE_LOCKED')
       // Let the members drop their journal entries: none can follow a bucket that has diverged, and none is kept for

@@ -1,6 +1,9 @@
 /**
  * A directory as a bucket. A missing mount must not count as an empty bucket. So the parent must exist at first. The
  * folder `chain`, which has the log's uploads (the links), must exist from the moment that it was seen.
+ *
+ * A call fails with `unavailable` if a retry may help, with `placeGone` if the directory is missing but may come back,
+ * and with `unusable` if somebody must correct the setup.
  */
 import { randomUUID } from 'node:crypto'
 import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/promises'
@@ -51,6 +54,7 @@ export class FileObjects implements ObjectStore {
   }
 
   create(name: string, bytes: Uint8Array): Promise<boolean> {
+    // A hard link fails if the name exists, so only one of two writers creates the object.
     return this.#write(name, bytes, link)
   }
 
@@ -148,7 +152,10 @@ export class FileObjects implements ObjectStore {
     })
   }
 
-  /** Rejects if the work may have used another directory than the log's. */
+  /**
+   * Rejects if the work may have used another directory than the log's. `#chain` compares the identity of the folder
+   * `chain` before and after the work, and remembers the link that the work has read or written.
+   */
   async #inOwnDirectory<Result>(work: (onFound: OnFound) => Promise<Result>): Promise<Result> {
     const begun = await this.#chain.begin()
     if (begun === 'foreign') {

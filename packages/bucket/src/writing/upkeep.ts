@@ -2,6 +2,10 @@
  * The maintenance of a bucket, which keeps restores fast and the bucket small. It takes checkpoints (full copies),
  * collects the garbage before them, and uploads rolls. A roll is a copy of many small links in one object, and a link
  * is one numbered upload.
+ *
+ * `chain.weight` is the cost of restoring the links since the last checkpoint, in bytes. `chain.collected` is the
+ * number of the checkpoint before which all objects are deleted. *Old versions* are what a bucket with versioning keeps
+ * of deleted objects. A *purge* takes a checkpoint and deletes all that precedes it, however young.
  */
 import { type GoetheError, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal/support'
@@ -25,7 +29,7 @@ const backlogVersionsMax = 10_000
 const versionsPerLink = 4
 
 export class Upkeep<Position> {
-  /** See `BucketStatus`. In UNIX milliseconds. */
+  /** The earliest time to which the log can be restored, in UNIX milliseconds. Undefined without a complete copy. */
   restorableFrom: number | undefined
   /** Called when a collection leaves old versions behind. Uploads and restores still work. */
   onVersionsKept: (error: GoetheError) => void = () => undefined
@@ -76,12 +80,15 @@ export class Upkeep<Position> {
       const { now } = await bucket.page('scratch/')
       const checkpoints = await listCheckpoints(bucket)
       const newest = checkpoints.at(-1)
+      // `now` is the bucket's clock, which any listing tells. It is 0 if the response has no date.
+      // A restore to the start of the history needs this checkpoint, and nothing before it.
       const base = checkpoints.findLast(({ time }) => time <= now - historyMs)
       const isOld = base === newest || (now > 0 && newest!.time > now + futureMsMax)
       if (isOld && this.#chain.weight > 0) await this.#uploads.checkpoint()
       else await this.#checkpointIfHeavy()
       const { collected } = this.#chain
       if (base === undefined || numberIn(base.name) <= collected) {
+        // Nothing new has expired, but uploads of a replaced writer may have arrived after the last collection.
         await collectLate(bucket, collected)
         if (collected > 0) await deleteOldVersions(bucket, collected, backlogVersionsMax)
         return
@@ -119,6 +126,7 @@ export class Upkeep<Position> {
   }
 
   async #checkpointIfHeavy(): Promise<void> {
+    // The links must cost a restore more than twice as much as a full copy would.
     if (this.isHeavy && this.#chain.weight > 2 * (await this.#source.bytes()))
       await this.#uploads.checkpoint()
   }

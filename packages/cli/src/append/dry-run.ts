@@ -52,8 +52,10 @@ async function check(
 ): Promise<void> {
   const { output, notes } = shell
   const summary = new DryRunSummary()
+  // `refused` checks each event in this process. `trial`, below, asks the log whether it would store the rows.
   const refused = new RefusedRows(log && (await eventBytesMaxOf(log)))
   const listed: InputError[] = []
+  // This is undefined without --skip-bad-rows. `hasSkippable` says whether that option would help.
   const leftOut = await leftOutRowsOf(shell, source, log)
   let hasSkippable = false
   const addBadRow = (error: InputError): void => {
@@ -65,10 +67,12 @@ async function check(
     log,
     (error) => {
       summary.refused++
+      // With --allow-changed, a row that differs from the stored one is skipped, and is no bad row.
       if (changed.skips(error)) return
       refusals++
       addBadRow(error)
     },
+    // To find a refused row takes several calls, so the trial stops asking the log once the list is full.
     () => refusals <= listedRowsMax,
   )
   summary.mayHaveKeys = log !== undefined && source.options.keyField !== undefined
@@ -89,6 +93,7 @@ async function check(
           summary.skipped++
           return
         }
+        // False means that an earlier row of the input has the same key and content.
         if (await trial.add(event, place)) summary.add(event)
         else summary.skipped++
       },

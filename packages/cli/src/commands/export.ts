@@ -58,6 +58,7 @@ export function exportCommand(shell: Shell): Command {
       const print = options.format === 'csv' ? csvPrinter(options, isToTerminal) : jsonLinesOf
       await withLog(shell, options, { create: false }, async (log) => {
         const isAll = topics === '*' && !hasFilter(options)
+        // A read cannot combine `deadLetters` with a query.
         const deadLetters = matchOf(options) === undefined
         // An archive must have all stored events, and above all those that retention is about to remove.
         const filters = await readOptionsOf(log, topics, { deadLetters, expired: true, ...options })

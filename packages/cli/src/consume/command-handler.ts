@@ -53,6 +53,7 @@ export function commandHandler(
     }
     if (signal.aborted) return fail(`the command ran longer than ${formatDuration(timeout!)}`)
     if (failure === undefined) return delivery.ack()
+    // What has ended the command, such as a closed pipe, ends this process too. The event is not to blame.
     if (await isByEnding(failure, shell)) return 'interrupted'
     if (failure.code !== postponeExitCode || postpone === undefined) return fail(failure.message)
     await note(`the command has postponed it by ${formatDuration(postpone)}`)

@@ -39,6 +39,7 @@ export async function* examineServer(
   }
   yield good('network', `${host}:${port} can be reached.`)
   const status = await statusOf(client, place)
+  // Only a `Finding` has a `state`. Here and for `cluster`, one comes in place of the result if the call has failed.
   if ('state' in status) {
     yield status
     return

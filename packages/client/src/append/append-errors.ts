@@ -2,6 +2,9 @@
  * Tells what an error means for the appends that were sent, and creates the client's own errors. A group is the appends
  * of several callers that were sent as one. A producer is a name under which the client numbers its appends, so that
  * the server recognizes a repeated one.
+ *
+ * A `part` is what an append adds to one topic. Its `also` has the other parts of an `appendAll`, and its `changes` are
+ * the events that it schedules or unschedules. `done` is set only if the client has chosen the producer.
  */
 import { GoetheError, type GoetheErrorCode } from '@goethe/core'
 import { isError } from '@goethe/core/internal/support'

@@ -2,6 +2,9 @@
  * The appends in flight, in order: taken from the queue and not answered yet. They include expired
  * ones, because the server still answers those. After a stream broke, its appends go through the
  * next one before all others.
+ *
+ * Each entry is a `Group`: the calls of one or more callers, sent as one append. Its `waiting` counts the callers that
+ * have no result yet. Its `sends` counts how often it was sent, without the attempts that the server has refused.
  */
 import type { GoetheError } from '@goethe/core'
 import type { AppendOutcome } from '@goethe/protocol'
@@ -72,6 +75,7 @@ export class AppendsInFlight {
   /** Records refusals of the first appends, which stay in flight for a retry. */
   refused(outcomes: readonly AppendOutcome[]): void {
     for (const [index, outcome] of outcomes.entries()) {
+      // `isUndone` means that the error proves that this attempt has stored nothing.
       if ('code' in outcome && isUndone(outcome)) this.#groups.at(index)?.refused(outcome)
     }
   }
@@ -94,6 +98,7 @@ export class AppendsInFlight {
   fail(error: GoetheError): void {
     let at = 0
     for (const group of this.#groups) {
+      // The error covers the attempt on the current stream. An attempt on an earlier one may have been stored.
       const lostAnswers = group.sends - (at++ < this.#sent ? 1 : 0)
       group.reject(lostAnswers > 0 ? unknownOutcome(error) : error)
     }

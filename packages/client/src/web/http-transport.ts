@@ -28,14 +28,18 @@ import { LiveEvents } from './read/live-events.js'
 import type { Requests } from './requests.js'
 
 interface StatusJson {
+  /** Missing before release 0.14, which takes the id of an event for its time. */
   readonly keepsTimes?: boolean
+  /** True if the server finds the position of a time at which a cursor or a consumer starts. */
   readonly placesTimes?: boolean
 }
 
 export class HttpTransport implements Transport<WebConsumer> {
   readonly calls: CallsInFlight = new CallsInFlight()
   readonly clock: Clock
+  /** Delays appends while a live read or a consumer asks for the end of the log, so that they come after that end. */
   readonly gate: AppendGate
+  /** Refuses a server before release 0.14, for the calls that such a server would misread. */
   readonly release: ReleaseCheck
   readonly operations: Operations
   readonly #requests: Requests
@@ -77,6 +81,7 @@ export class HttpTransport implements Transport<WebConsumer> {
     const period = exactPeriod(options, this.clock)
     const request = { ...checked, match, to, period, limit, refusesGaps, signal: options.signal }
     const { selector, from, consistency, signal } = request
+    // Only a live read keeps a time as its start. That becomes an id, so that a reconnect finds the same position.
     const time = from.type === 'id' ? from.time : undefined
     const open =
       time === undefined
@@ -87,6 +92,7 @@ export class HttpTransport implements Transport<WebConsumer> {
           }
     const openChecked = async () =>
       withoutGaps(await open(), (trimmedAfter) => lostTopic(log, topics, { trimmedAfter }))
+    // With `refusesGaps`, the read rejects if a trim overtakes it. The last argument lets `toArray` begin again then.
     return new WebReader<Event>(refusesGaps ? openChecked : open, signal, !follow)
   }
 

@@ -51,6 +51,7 @@ export function trimOfJson({
   oldestLeft,
 }: TrimJson): SentTrimResult {
   const result = { count, throughSequence, heldBy }
+  // A server of release 0.14 does not send this field. A later one sends null if there is no such event.
   if (oldestLeft === undefined) return { ...result, lacksOldestLeft: true }
   return oldestLeft === null ? result : { ...result, oldestLeft: new Date(oldestLeft) }
 }

@@ -2,6 +2,9 @@
  * Does the disk I/O for the replica, the state machine of replication. It writes the journal (the replicated
  * write-ahead log), applies committed entries to the store, and installs snapshots. It reports the end of a write as an
  * input with that write's `ticket`. An `lsn` is the number of an entry.
+ *
+ * `work.onDisk` tracks an operation, and calls back after its success. If one fails, the member can no longer trust
+ * what it knows of its disk.
  */
 import type { Clock } from '@goethe/core'
 import type { AppliedStore } from '../applied-store.js'
@@ -57,6 +60,7 @@ export class ReplicaStorage {
   readonly #snapshots: SnapshotIntake
   readonly #appliedListeners = new Set<(operations: Uint8Array) => void>()
   #applier: EntryApplier
+  /** The replica allows a trim up to `#trimLsn`. The journal has been asked for one up to `#trimmedLsn`. */
   #trimLsn = 0
   #trimmedLsn = 0
   #trimming: Promise<void> | undefined
@@ -107,6 +111,7 @@ export class ReplicaStorage {
   append(ticket: number, entries: readonly JournalEntry[]): void {
     const { writes, journal } = this.#options
     const stored = entries.map(({ lsn, epoch, payload }): StoredEntry => {
+      // A write that was proposed here learns its lsn, by which `writes.owns` recognizes it later.
       writes.place(payload, lsn)
       return { lsn, epoch, operations: payload === undefined ? empty : (payload as Uint8Array) }
     })

@@ -64,6 +64,7 @@ export class Confirmations {
     const { applier, options, emit } = this.context
     while (this.#applying.length > 0) {
       const { confirmation, lsn } = this.#applying[0]!
+      // The rule is `appliedLsn >= lsn`.
       if (!options.rules.isReadable(applier.appliedLsn, lsn)) return
       this.#applying.shift()
       emit({ type: 'confirmed', confirmation })

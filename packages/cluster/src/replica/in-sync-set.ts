@@ -10,6 +10,10 @@
  * somebody has put back an older one. That record may name a store that was removed since and lacks committed entries,
  * so the leader does not adopt it. The leader writes its own record again, and until that is done a commit needs the
  * stores of both.
+ *
+ * `rules` has the decisions that a simulation replaces to check itself. In production, `needed` is the union of the
+ * sets, `fewest` is the record's `minInSync`, `afterRefusal` keeps all attempts, and `isWritten` tells whether the
+ * record equals one of the others, apart from renewals.
  */
 import type { ClusterRecord, MemberStore } from '../record.js'
 import { type Rules, unionOf } from './rules.js'

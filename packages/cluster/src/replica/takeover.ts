@@ -5,6 +5,10 @@
  * `token` changes with each write. Time only decides when the member tries. It reads the record, stores in its `facts`
  * on disk the promise to refuse epochs below the next one, and then asks for that epoch by compare-and-set. If no
  * response comes, the attempt stays open until a read shows that the record has changed.
+ *
+ * `continue` sends one request at a time, and `read`, `readFailed` and `changed` take its result. `facts.attempt` is
+ * the stored promise, and `facts.durable` says that it is on disk. `heldBy` is set if a program that is no member holds
+ * the record. `#recovery` is an operator's order to lead even if committed entries are missing here.
  */
 import type { ChangeOutcome, VersionedRecord } from '../coordinator/coordinator.js'
 import type { ClusterRecord } from '../record.js'
@@ -143,6 +147,7 @@ export class Takeover {
     if (coordinator.busy) return
     if (this.#attempt !== undefined) {
       const { epoch, recovery } = this.#attempt.record
+      // The attempt is for an operator's recovery that is no longer wanted.
       const isLate = recovery?.epoch === epoch && !this.#recovery.wanted
       if (facts.attempt?.epoch !== epoch || isLate) this.#attempt = undefined
       else if (facts.durable) {
@@ -171,6 +176,7 @@ export class Takeover {
     const { clusterId } = this.context.facts
     this.#recordProblem = recordTrouble(found?.record, clusterId, this.#lowestEpoch(seenEpochThen))
     if (found === undefined || this.#recordProblem !== undefined) this.#pause()
+    // No recovery may overwrite the record of another cluster.
     if (isForeign(found?.record, clusterId)) this.#recovery.end()
     if (found === undefined) this.#foundNone()
     else if (this.#recordProblem === undefined || this.#recovery.wanted) this.#found(found)
@@ -198,6 +204,7 @@ export class Takeover {
     this.#known = found
     this.#read = true
     const { attempt } = facts
+    // The token has changed, so the open attempt is decided: either it has written this record, or it never will.
     if (attempt !== undefined && options.rules.attemptFailed(attempt.token, token)) {
       const own = options.rules.isOwn(record.leader, self)
       if (own && record.epoch === attempt.epoch) return this.#win(found)
@@ -227,6 +234,7 @@ export class Takeover {
     // there.
     if (heldBy !== undefined && unchangedMs < heldBy.leaseMs) return false
     if (this.#recovery.wanted) return true
+    // Only a store of the in-sync set may lead.
     if (!options.rules.mayLead(record, self.storeId)) return false
     // This member follows nobody as long as its own attempt may still succeed.
     if (facts.attempt !== undefined) return true

@@ -25,7 +25,7 @@ export interface HandshakeContext {
   readonly secrets: readonly string[]
   /** Fresh random bytes. */
   readonly nonce: Uint8Array
-  /** See `PeerTranscript`. */
+  /** Keying material that only the two ends of the TLS connection know, which the proofs cover. Empty without TLS. */
   readonly binding: Uint8Array
   /** Returns undefined if the other end's certificate names this member, or needs no name. */
   certificateProblem(member: string): string | undefined

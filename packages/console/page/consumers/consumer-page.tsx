@@ -76,13 +76,15 @@ function Jobs({ cursor }: { cursor: Cursor }): JSX.Element {
   const [firstView] = useState(() => worstView(cursor))
   const view = views.find((one) => one === show) ?? firstView
   const length = lengths.find((one) => String(one) === rows) ?? lengths[0]
-  // Postponed jobs must not push the failing ones out of the list.
+  // Postponed jobs must not push the failing ones out of the list. `cursor.retrying` counts both kinds, and
+  // `retryingOf` only the failing ones.
   const isMixed =
     view === 'delayed' &&
     retryingOf(cursor) > 0 &&
     (cursor.retrying ?? 0) > length &&
     cursor.postponed
   const limit = isMixed ? lengths[2] : length
+  // `true` also asks for the backlog, which lists the waiting jobs.
   const { result, problem } = useAnswer<WorkWithBacklog>(workPath(cursor, limit, true), {
     everyMs: refreshMs,
   })

@@ -1,4 +1,7 @@
-/** The list of cursors, and the names of their topics. */
+/**
+ * The list of cursors, and the names of their topics. A cursor's `topic` is the name of one topic, `*` for all,
+ * `*:PREFIX` for a prefix, or `*::a:b` for a list.
+ */
 import type { Cursor } from './answers.js'
 import { type QueryParameters, pathOf } from './path.js'
 import { type RequestOptions, call } from './request.js'

@@ -1,6 +1,9 @@
 /**
  * Reads pages of events by time, in both directions. Events sort by their time and then their id, and such a pair is a
  * place. Two pages meet at a boundary: the events at or after that place belong to the later page.
+ *
+ * The filter's `since` and `until` go to the server. They cannot separate events of one millisecond, so `sincePlace`
+ * and `untilPlace` narrow the result here. `found` has all events that a read has met, and `rowsOf` those to show.
  */
 import { idOrTimeOfText } from '@goethe/core/internal/arguments'
 import type { StoredEvent } from '../server/answers.js'

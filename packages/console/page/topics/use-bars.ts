@@ -61,6 +61,8 @@ async function loadBars(
   const [first, last] = await Promise.all([firstOf({}), firstOf({ reverse: true })])
   if (first === undefined || last === undefined) return { bars: [], barMs: indexInterval.value }
   const [beginMs, endMs] = [Date.parse(first.time), Date.parse(last.time) + 1]
+  // This is undefined if the intervals of the time index give enough bars. Narrower bars come from seeks if the events
+  // are in order, because differences of sequences are then counts. Otherwise each bar needs a count of its own.
   const widthMs = fineWidthMs(endMs - beginMs, indexInterval.value)
   if (widthMs !== undefined && (await isInOrder(firstOf({ from: `after:${unusedId}` })))) {
     const seek = async (timeMs: number): Promise<EventPlace | null> => {

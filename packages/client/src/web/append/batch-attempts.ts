@@ -37,7 +37,9 @@ export class BatchAttempts {
   readonly batch: Batch
   readonly #requests: Requests
   readonly #producers: ProducerPool | undefined
+  /** Gives the producer back with the outcome; 'unknown' retires it. Undefined if the client has assigned none. */
   readonly #releaseProducer: ReturnType<ProducerPool['assign']>
+  /** True once an attempt has failed without proof that it has stored nothing. */
   #mayBeStored = false
   #failures = 0
 
@@ -50,6 +52,7 @@ export class BatchAttempts {
 
   /** False if another attempt could store the events twice. */
   get maySend(): boolean {
+    // The log recognizes a repetition by a producer, an idempotency key or the keys of the events.
     return isRepeatable(this.batch.part) || !this.#mayBeStored
   }
 
@@ -111,10 +114,12 @@ export class BatchAttempts {
       const patience = { deadline, signal: undefined }
       if (await this.#requests.mayRepeat(error, this.#failures++, patience)) return true
     }
+    // A `harmless` code guarantees that nothing was appended.
     const isRefused = !this.#mayBeStored && (error === undefined || harmless.has(error.code))
     this.#releaseProducer?.(isRefused ? 'refused' : 'unknown')
     if (error !== undefined && isProducerForgotten({ part, done: this.#releaseProducer }, error)) {
-      // The next producer begins anew.
+      // The server lacks this producer's earlier appends, as after a restore, and so also this one. The next producer
+      // begins anew.
       await this.#sendAnew(calls)
     } else if (
       isRefused &&
@@ -122,6 +127,7 @@ export class BatchAttempts {
       partialRefusals.has(error.code) &&
       calls.length > 1
     ) {
+      // Halving the batch narrows the refusal down to the callers that it concerns.
       for (const half of batch.halves()) await this.#sendAnew(half)
     } else {
       const reason = lastError(failure, this.#mayBeStored)
@@ -138,6 +144,7 @@ export class BatchAttempts {
 /** Returns what the callers get when there is no further attempt. */
 function lastError(failure: unknown, mayBeStored: boolean): unknown {
   if (failure instanceof GoetheError) {
+    // `isOfAllAttempts` is true for a refusal which proves that no earlier attempt was stored either.
     if (!mayBeStored || isOfAllAttempts(failure)) return asThrown(failure)
     if (failure.code === 'GOETHE_INTERNAL') return failure
     if (failure.code === 'GOETHE_DEADLINE') return noAnswerInTime(failure)

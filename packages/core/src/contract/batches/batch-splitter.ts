@@ -4,6 +4,10 @@
  *
  * If many calls fail in a row, that looks like an outage, and `CallPacer` pauses between them. `LookAhead` then sends
  * *probes*: calls with one waiting event, which show whether only bad events are the cause.
+ *
+ * An item is one delivery, for which `run` waits: `resolve` lets it acknowledge the event, and `reject` fails the
+ * attempt. `settledBy` is set if the handler has called `ack`, `nack` or `postpone` itself. `Suspects` learns which
+ * events may make a call fail, so that their retries stay out of the batches of new events.
  */
 import type { BatchHandler } from '../api/batch-api.js'
 import { LazySignal } from '../consumer/lazy-signal.js'
@@ -142,6 +146,7 @@ function openItems<Event>(
 ): BatchItem<Event>[] {
   const open: BatchItem<Event>[] = []
   for (const item of items) {
+    // This is the reason for which the delivery's signal has aborted, if it has.
     const loss = LazySignal.reasonOf(item.delivery)
     if (item.settledBy !== undefined) item.resolve()
     else if (loss === undefined) open.push(item)

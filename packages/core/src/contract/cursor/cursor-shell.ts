@@ -90,9 +90,11 @@ export class CursorShell implements CursorApi {
   readonly #transport: CursorTransport
   /** Stores the option `hold` in the background, unless a write of this cursor carries it first (`leaveTo`). */
   readonly #holds: DeclaredHolds | undefined
+  /** Checks the targets of moves, and applies the option `from`, which counts only for a cursor without a position. */
   readonly #positions: CursorPositions
   /** The log that has made this cursor. Undefined for a cursor that only forwards calls. */
   readonly #owner: CursorOwner | undefined
+  /** Keeps a late commit from an earlier read of this object from undoing a seek. The session cannot do that. */
   readonly #fence: ReadFence = new ReadFence(this, (from) => this.#positions.readTwo(from))
   readonly #hasQuery: boolean
   readonly #skipTrimmed: boolean
@@ -175,18 +177,18 @@ export class CursorShell implements CursorApi {
     return reader
   }
 
-  /** See `CursorWrites.saveStart`. */
+  /** Moves the cursor to its first position, unless somebody has used it. */
   async saveStart(from: Position): Promise<void> {
     const start = this.#positions.check(from)
     await (this.#transport.saveStart?.(start) ?? this.#transport.begin(start))
   }
 
-  /** See `CursorTransport.startsAnew`. */
+  /** Whether the cursor has no position, although its name has one in other topics that overlap with its own. */
   async startsAnew(): Promise<boolean> {
     return (await this.#transport.startsAnew?.()) === true
   }
 
-  /** See `CursorTransport.missedTo`. */
+  /** The id of the last event that a trim has removed before the cursor had handled it, or 0n. */
   missedTo(): Promise<bigint> {
     return this.#transport.missedTo()
   }

@@ -93,6 +93,7 @@ function partsOf(position: number, ranges: readonly SequenceRange[]): Part[] {
   /** The byte in progress, and its index. */
   let byte = 0
   let at = 0
+  /** Ends the byte in progress, and fills the bytes before index `next` with the value `between`. */
   const moveTo = (next: number, between: number): void => {
     if (next === at) return
     add(byte, 1)

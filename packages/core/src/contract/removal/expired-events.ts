@@ -8,6 +8,9 @@
  *
  * Redacted events may stay for as long as the age. Each topic stores its progress, so no day reads them again, and the next
  * process continues where one has stopped.
+ *
+ * A progress covers each event with a time before `beforeMs` and an id up to `throughId`. Its `doneAt` is when that
+ * day's work ended, or 0 while it has not.
  */
 import type { LogEvent } from '../api/log-event.js'
 import type { EventReader, ReadOptions } from '../api/read-api.js'
@@ -30,7 +33,10 @@ export interface ExpiringTopic {
   read(options: ReadOptions): EventReader
   /** The highest id up to this one that every cursor and consumer has passed. It is 0 if the topic has another age now. */
   passedId(throughId: bigint): Promise<bigint>
-  /** The ids ascend. Like a trim, it first drops the scheduled events that these events prevent. */
+  /**
+   * The ids ascend. Like a trim, it first drops the scheduled events whose condition `unless` matches one of these
+   * events, because the condition could not find them afterwards.
+   */
   redact(ids: readonly bigint[], redact: Redactor): Promise<void>
   store(progress: ExpiryProgress): Promise<void>
 }
@@ -44,12 +50,14 @@ export async function redactExpired(
   const { ageMs } = topic
   const earlier = topic.progress?.ageMs === ageMs ? topic.progress : undefined
   const now = time.now()
+  // An event that arrived late has expired if its time is at most `late.time`, and its id at most `late.lastId`.
   const { late } = time.boundsOfAge(ageMs)
   if (late === undefined || (earlier !== undefined && isSameDay(earlier.doneAt, now))) return
   const beforeMs = msOfTime(late.time) + 1
   if (beforeMs <= earliestTimeMs || late.lastId <= 0n) return
   try {
     const throughId = await topic.passedId(late.lastId)
+    // The first event that is still within the age tomorrow. Trims take all events before it.
     const young = { since: new Date(beforeMs + arrivalKeptMs), to: throughId + 1n, limit: 1 }
     const [kept] = await topic.read(inLogOrder(young)).toArray()
     if (kept === undefined) return
@@ -76,6 +84,7 @@ class Expiry {
     this.#goal = goal
     this.#isInterrupted = isInterrupted
     const mark = expiryMark(dateOf(goal.doneAt))
+    // Dead letters, which have an origin, and placeholders for lost events stay as they are.
     this.#redact = (event) =>
       originOf(event) !== undefined || event.redacted?.lost === true
         ? undefined

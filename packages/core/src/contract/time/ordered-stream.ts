@@ -53,6 +53,7 @@ export class OrderedStream {
     const grown = this.#limit === 0 ? wanted : Math.max(4 * this.#limit, passedEventsMax)
     const limit = (this.#limit = Math.min(grown, orderedStepMax))
     const span = { low: firstIdAt(low), high: lower(firstIdAt(high), endId) }
+    // This narrows the span by the ids in which earlier reads have found nothing.
     const ids = passed.rest(this.#options, span, reverse)
     const all: LogEvent[] = []
     const isWhole = ids.low >= ids.high || (await this.#read({ reverse, limit, ...ids }, all))
@@ -114,5 +115,6 @@ export class OrderedStream {
 }
 
 function isInOrder({ attributes }: LogEvent): boolean {
+  // Only an event that is out of order carries its time in a hidden tag.
   return carriedMs(attributes) === undefined
 }

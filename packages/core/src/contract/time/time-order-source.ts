@@ -19,6 +19,7 @@ import type { TimeContext, TimeSource } from './time-source.js'
 export class TimeOrderSource implements RangeSource<AnyRange> {
   /** True if a trim has removed events that the reader has got, so that it may also have missed some. */
   isTorn = false
+  /** With `isTorn`: if this is set, the events from this id on have no gap, so the read need not begin again. */
   firstKeptId: bigint | undefined
   readonly #source: TimeSource
   readonly #options: ListedOptions
@@ -36,6 +37,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
   #lowestId = beyondAllIds
   #isClosed = false
 
+  /** `disordered` names the read's topics that have events out of order, whose time is not that of their arrival. */
   static async open(
     source: TimeContext,
     period: Period,
@@ -43,6 +45,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
     form: RangeForm,
   ): Promise<TimeOrderSource> {
     const { selector: topics, bounds } = period.read
+    // This rejects an id that looks like a time in the wrong unit.
     for (const id of [period.since, period.until]) await source.byId.checkUnit(id)
     const direction = new Direction(form.reverse)
     const endId = (await source.byId.lastId()) + 1n
@@ -54,6 +57,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
       endId,
       disordered,
       passed: source.passed,
+      // Floors hide the events that exceed their topic's retention, but stay behind younger ones.
       floors: period.read.expired ? undefined : await AgeFloors.of(source, topics, disordered),
     }
     return new TimeOrderSource(source, options, page, form, bounds)
@@ -79,6 +83,7 @@ export class TimeOrderSource implements RangeSource<AnyRange> {
     return this.#isErased()
   }
 
+  /** Makes the source return the last `count` events once more, as they are now. The first of them has this id. */
   rewind(id: bigint, count: number): void {
     const event = this.#last.find((one) => one.id === id)!
     this.#start = this.#options.direction.before(placeOf(event))

@@ -6,6 +6,9 @@
  * A span counts changes, which concern cursors and scheduled events, and edits, such as trims. An import may store
  * marks, which are placeholders for what damage has destroyed. Such a loss gives the points from there on another name,
  * so that a log that still has the events denies them.
+ *
+ * A *bare* point has only an id, and the empty name, because its span is unknown. Events are *untold* if an earlier
+ * version has taken part in their import, so that the spans may not cover them. The point of an event has no `changes`.
  */
 import type { HistoryResult } from '../../contract/api/history-api.js'
 import type { CheckedHistory } from '../../contract/arguments/history-options.js'
@@ -134,7 +137,10 @@ export class StoredHistory {
     this.#lastValue = value && new Uint8Array(value)
   }
 
-  /** See `EventLogApi.history`. */
+  /**
+   * Implements `EventLogApi.history`. It returns the point of the event `at`, or else that of the present state. With
+   * `includes`, it also tells whether the log has had the state of that point.
+   */
   async describe({ at, of, includes: other }: CheckedHistory): Promise<HistoryResult> {
     if ((at ?? 0n) > this.#lastId()) await this.#catchUp()
     const isIncluded = other === undefined ? undefined : await this.#compare(pointOfText(other)!)

@@ -114,6 +114,7 @@ export class MatchScan implements BlockScan {
   async #nextBlocks(): Promise<BlockRange[] | undefined> {
     const { cost } = this.#options
     const isAtEnd = this.#begun && this.#next === undefined && this.#spans.length === 0
+    // `isDue` says that the search has wasted enough work to look whether a plain scan would be cheaper.
     if (cost?.isDue === true && !isAtEnd) return this.#handOver(cost)
     const [span] = this.#spans
     if (span === undefined) return this.#search()
@@ -172,6 +173,7 @@ export class MatchScan implements BlockScan {
     const found = await labelledBlocks(this.#options, ids)
     cost?.waste((ids.length - found.length) * passedHitBytes)
     for (const range of found) {
+      // A damaged block comes as its name. The next call throws, after the reader has got the events before it.
       if (!(range instanceof BlockRange)) {
         const damage = await damageAround(store, range)
         if (reverse && damage.firstId > this.#from) continue

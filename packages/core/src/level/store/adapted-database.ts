@@ -27,6 +27,7 @@ export function adapted(root: AnyDatabase, prefix: string): Database {
 
 export function needsAdapter(root: AnyDatabase): boolean {
   const { events } = root.supports as DatabaseFeatures
+  // abstract-level 1 lists its events, but has no `write` among them.
   return (events !== undefined && events.write !== true) || hasOnlyText(root)
 }
 
@@ -111,6 +112,7 @@ class AdaptedDatabase extends EventEmitter implements Database {
     const written: WrittenOperation[] = []
     return {
       put: (key, value, options) => {
+        // An application's operation in the same batch keeps its own encodings.
         if (!isOfLog(options)) return batch.put(key, value, options)
         written.push({ type: 'put', encodedKey: key, encodedValue: value })
         return batch.put(key, value, this.#encodings)

@@ -42,6 +42,7 @@ export interface Due {
 
 /** LevelDB copies what it gets, so its entries can share memory. */
 export function poolFor({ root }: Store): BytePool {
+  // This feature stands for LevelDB here.
   return new BytePool(root.supports.createIfMissing === true)
 }
 
@@ -127,6 +128,7 @@ export function isScheduleEntry(name: string): boolean {
 function keyOf({ keyspaces }: Keys, start: string, rest: string, pool?: BytePool): Uint8Array {
   if (pool === undefined) return keyspaces.meta.key(start + rest)
   const { prefix } = keyspaces.meta
+  // A UTF-16 code unit takes at most three bytes in UTF-8.
   pool.reserve(prefix.length + start.length + 3 * rest.length)
   const { bytes, at } = pool
   bytes.set(prefix, at)

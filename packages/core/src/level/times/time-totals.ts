@@ -7,6 +7,7 @@
  * the records at once. All of these are rewrites, of which only one runs at a time.
  *
  * A record has up to 64 consecutive intervals of a topic, and exists only while one of them needs a correction.
+ * Its key is 'h', the topic, ':' and the number of its first interval.
  */
 import type { CheckedSelector } from '../../contract/arguments/position.js'
 import { nanosecondsPerMs } from '../../contract/clock.js'
@@ -58,7 +59,7 @@ export class TotalChanges {
     this.#intervalNs = intervalNs
   }
 
-  /** See `addCorrection`. */
+  /** Moves `count` events and so many bytes from the interval of the event's id to that of its time. */
   add(event: Omit<DatedEvent, 'bytes'>, count: number, bytes: number): void {
     let totals = this.#ofTopics.get(event.topic)
     if (totals === undefined) this.#ofTopics.set(event.topic, (totals = new Map()))

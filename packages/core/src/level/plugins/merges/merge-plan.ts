@@ -1,4 +1,10 @@
-/** Decides how many small blocks become few larger ones. This code reads and writes nothing. */
+/**
+ * Decides how many small blocks become few larger ones. This code reads and writes nothing.
+ *
+ * A *block* has consecutive events of one topic, under the key of its last id. A *commit* is an entry that lists the
+ * *names* of the blocks of one write, each a topic and a last id. A merged block stays within one interval of the time
+ * index, and takes the key of its last part.
+ */
 import { type Block, blockHeaderBytes } from '../../../contract/format/block.js'
 import { encodeEvents } from '../../../contract/format/block-parts.js'
 import { type BlockName, encodeCommit } from '../../format/commit-record.js'
@@ -68,6 +74,7 @@ export class MergePlan {
     const operations: StoreOperation[] = []
     const names = [...this.#others]
     const all = [...names, ...this.#groups.map(({ blocks }) => blocks[0]!)]
+    // With several topics, the ids of the merged blocks interleave.
     const overlap = all.some(({ topic }) => topic !== all[0]!.topic)
     for (const { blocks, hasAttributes } of this.#groups) {
       const { topic, lastId } = blocks.at(-1)!

@@ -80,11 +80,13 @@ async function lagOf(
   const lag = { lag: 0, isLagPartial: false, lagMs: 0 }
   if (lastId >= context.lastId()) return lag
   if (budget.isSpent) return { ...lag, isLagPartial: true }
+  // A report has only hashes of the query's tags. So the read uses a `wider` query, and the hashes filter its events.
   const query = new HashedQuery(text)
   const isOfAll = text === ''
   const begin = () => Promise.resolve({ type: 'id', id: lastId + 1n } as const)
   const limit = isOfAll ? 1 : Math.min(stepsMax, countedEventsMax) + 1
   let events = 0
+  // The report has only a part of a query that was too long.
   lag.isLagPartial = isCut(text)
   try {
     for await (const event of context.readFrom(topics, begin, { match: query.wider, limit })) {
@@ -95,6 +97,7 @@ async function lagOf(
       events++
       // The hashes of tags take time, also for an event in memory.
       budget.spend(1, isOfAll ? 0 : event.tags.join('').length)
+      // A query leaves out the dead letters of other events in its topics.
       if (!isOfAll && (isCopyWithin(topics, event) || !query.matches(hashedLabels(event)))) continue
       if (lag.lag++ > 0) continue
       lag.lagMs = Math.max(Number((context.clock.now() - event.id) / 1_000_000n), 0)

@@ -28,7 +28,7 @@ import {
 } from '../../store/waiting-entries.js'
 import { checkScheduled } from '../../../contract/schedule/scheduled-check.js'
 
-/** See `EventLog.scheduled`. */
+/** Implements `EventLog.scheduled`. A page begins behind the position `after`, and is limited in events and bytes. */
 export async function listWaiting(
   store: Store,
   topics: TopicSelector,

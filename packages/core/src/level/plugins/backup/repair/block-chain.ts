@@ -62,6 +62,7 @@ export class BlockChain {
   /** Writes the first block, without its trimmed events, and the record of the topic. */
   async end(record: TopicRecord): Promise<void> {
     const { target, keyspaces } = this.#rebuild
+    // The trimmed events that are cut out of the first block count as trimmed bytes from now on.
     const trimmed = { ...record.trimmed }
     trimmed.bytes += this.first?.payloadBytesBefore(this.first.indexOf(trimmed.id + 1n)) ?? 0
     await this.#writeFirst(startOf(record))

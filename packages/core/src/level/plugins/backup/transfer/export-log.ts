@@ -85,7 +85,7 @@ interface StoredRecord {
   cause?: Error | undefined
 }
 
-/** See `EventLog.exportTo`. */
+/** Implements `EventLog.exportTo`. It closes the sink after the last frame, and aborts it after an error. */
 export async function exportLog(
   store: Store,
   log: ExportedLog,
@@ -118,6 +118,7 @@ async function checkContinues(
   if ((await history.includes(point)) !== false) return
   // The export before may have marks for damaged events of this log. But a restored log keeps the marks that this
   // log had imported, also after a later import has replaced them here.
+  // A loss gives the later points another name, which `withoutLoss` takes back.
   const isOwnDamage = point.lastId > ((await readImport(store, undefined))?.throughId ?? -1n)
   if (isOwnDamage && (await history.includes(withoutLoss(point))) !== false) return
   throw divergedExportError(since)
@@ -126,6 +127,7 @@ async function checkContinues(
 class Exporter {
   readonly #store: Store
   readonly #log: ExportedLog
+  /** An incremental export has the events after this id. It is 0 for a full export. */
   readonly #after: bigint
   readonly #writer: ExportWriter
   readonly #options: ExportOptions
@@ -214,6 +216,7 @@ class Exporter {
     return last === undefined ? 0n : trailingId(last[0])
   }
 
+  /** LevelDB's reads do not notice a damaged table, so the export checks the tables before and after it reads. */
   async #checkTables(): Promise<void> {
     const { root } = this.#store
     await (root.localCopy?.database ?? root).checkTables?.()
@@ -244,6 +247,7 @@ class Exporter {
     const topic = this.#store.keyspaces.topics.text(key)
     const record = reading('topics', key, topic, () => decodeTopicRecord(value))
     if (record.trimmed.id > 0n) this.#trimmedIds.set(topic, record.trimmed.id)
+    // An import needs the hold to tell whether this log keeps events longer than its retention says.
     const hold =
       record.retention &&
       (await firstHold(this.#log.holds, topic, lastId).catch((error: unknown) => {
@@ -296,6 +300,7 @@ class Exporter {
       hasAny = true
       if (blocks.length > 0) await this.#writer.redacted(blocks)
     }
+    // Some redacted events may be trimmed by now, so the import must erase all trimmed events.
     if (hasAny) await this.#writer.eraseTrimmed()
   }
 
@@ -335,6 +340,7 @@ class Exporter {
    * need several frames, and may have events of the export before. Trimmed events are cut out of their block.
    */
   async #commit(id: bigint, names: BlockName[]): Promise<void> {
+    // `false` means forwards, here and below. The ids of merged blocks interleave, and `order` sorts their events.
     const order = new RangeOrder(false)
     let blocks: Block[] = []
     const wanted = this.#newOf(inReadOrder(names, false))

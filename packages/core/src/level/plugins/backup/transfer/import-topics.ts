@@ -1,6 +1,9 @@
 /**
  * Compares the topics of an export with those of a log, before the import changes anything. An import only adds events
  * at the end of a log. So it refuses an export with events that the log has lost, or that its retention has removed.
+ *
+ * A topic's `createdId` is the id of its first event ever. Two topics of one name with different ones are different
+ * topics: one was deleted, and the other created later.
  */
 import type { ExportHeader } from '../../../../contract/format/export-header.js'
 import type { MarkedRange } from '../../../../contract/format/marked-ranges.js'

@@ -114,17 +114,23 @@ export async function listCursors(
     const topics = checkCursorTopics(of)
     if (among && of !== topic && !areAmong(topics.selector, among, prefixCovers)) continue
     const record = (await readCursor(store, key, value))?.record
+    // These records stand for no cursor: a projection's report, and notes on dead letters whose cursor was deleted.
     if (record === undefined || record.report !== undefined || areReleased(name, record)) continue
+    // This cursor has no position yet. It waits to take over the progress of cursors with its name and other topics.
     if (waitsToInherit(record)) continue
+    // The topics that such a later cursor has taken over no longer count here. A track counts events in the others.
     const currentTopics = (await withoutCeded(sameNameCursors, name, { topics, record })) ?? topics
     const track = trackOf(forLags, currentTopics)
+    // A record over several topics does not show which of its open events are gone, so a read corrects its counts.
     const counts = await recount(forRecounts, topics, name, record)
     const counted = counts?.record ?? record
     const delivered = await track.delivered(counted)
     const noted = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
     const retrying = counts?.delayed ?? noted
+    // `retrying` includes the jobs that were only postponed.
     const unfailed = delivered.postponed + (await countPostponed(forRetries, topics, name, record))
     const postponed = Math.min(unfailed, retrying)
+    // A replay is a dead letter that went back to its consumer.
     const replays = await countBegunReplays(forRetries, topics, name, counted)
     const inFlight = Math.max(delivered.inFlight + replays, retrying)
     let isLagPartial: true | undefined
@@ -178,6 +184,7 @@ async function addWaiting(
     const share = Math.min(Math.floor(stepsLeft / cursorsLeft--), countedEventsMax)
     const budget = new ReadBudget(context, Math.max(share, 0))
     const live = workers.liveWorkOf(`${listed.topic}:${listed.consumer}`)
+    // Goethe keeps some cursors only to mark a position. No worker gets their events, so none of them waits.
     if (onlyMarksPlace(listed)) listed.waiting = 0
     else Object.assign(listed, await countWaiting(budget, { mayHaveRedactions, ...cursor }, live))
     stepsLeft -= budget.spent

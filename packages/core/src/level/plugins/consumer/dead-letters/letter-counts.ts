@@ -99,6 +99,7 @@ export class LetterCounts {
     budget.letDamagePass()
     const { record, trimmed, lastSequence } = await states.load(topic)
     if (record === undefined) return
+    // This cursor of the dead-letter topic has passed or acknowledged the letters that were replayed or discarded.
     const noted = (await cursors.read(topic, replayConsumer)) ?? newCursorRecord
     const replayedCount = noted.acknowledged.reduce((sum, { from, to }) => sum + to - from + 1, 0)
     const basis = [

@@ -8,6 +8,11 @@
  *     present --last instance leaves--> absent --absentQueryMs--> retired --nothing in flight--> forgotten
  *
  * All events of an absent query wait. A retired query only finds the events that were delivered before.
+ *
+ * An instance is one worker. The text '' stands for a query that matches all events. A stored query has a `waitMs`, the
+ * time for which its events still wait, which is 0 once it has retired. A consumer of several topics stores its work
+ * after the position as *spans* of ids, and `aheadId` is the end of the last one. A query that is added later must
+ * select nothing from these spans, so `#starts` notes the id after which it applies.
  */
 import { anyOf, matchesEvent, textOfQuery } from '../../../../contract/arguments/event-match.js'
 import type { CheckedQuery } from '../../../../contract/arguments/event-query.js'
@@ -44,6 +49,7 @@ interface WantedListener {
 }
 
 export class WantedEvents {
+  /** Events that have begun, although the cursor shows no attempt or delay. They are stored among the queries. */
   readonly interrupted = new InterruptedEvents()
   readonly #starts = new QueryStarts()
   readonly #elapsedMs: () => number

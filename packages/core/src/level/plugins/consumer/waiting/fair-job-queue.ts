@@ -5,6 +5,8 @@
  *
  * A line that its limit stops leaves the round until `wake` names it. So no step looks at more than one line that
  * cannot start, and a value without jobs has no line.
+ *
+ * A job's `key` is its value of `limitEach`, and its `rank` is its sort key in the line. Only a retry has a `dueMs`.
  */
 import { PriorityQueue } from '../../../priority-queue.js'
 import type { Job } from '../job.js'

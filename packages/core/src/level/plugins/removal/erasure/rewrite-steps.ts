@@ -83,6 +83,7 @@ export class RewriteStep {
     this.#bytes += bytes.length
     if (!isRedaction) return
     for (const { id, payload, attributes } of events) {
+      // Only an event that is out of order carries a time.
       const ms = carriedMs(attributes)
       if (ms === undefined) continue
       const change = payload.length - block.events()[block.indexOf(id)]!.payload.length
@@ -97,6 +98,7 @@ export class RewriteStep {
     const replacements = this.#replacements
     if (replacements.length === 0) return
     const spans = replacements.map(({ span }) => span)
+    // A pack is a compressed second copy of blocks. These operations delete those that have the old content.
     const withoutPacks = await packs.without(spans)
     const totals = (await this.#totals?.operations(this.#context.store)) ?? []
     await committer.change(

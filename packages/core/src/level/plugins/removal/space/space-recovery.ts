@@ -5,6 +5,15 @@
  * LevelDB keeps deleted entries for as long as an iterator has a snapshot from before their deletion. So the log
  * *renews* the scans of waiting readers around a compaction: they replace their iterators. A scan that still needs
  * removed events keeps its *old* snapshot, and the compacted range is rewritten once that is gone.
+ *
+ * `start` sets up these jobs:
+ *
+ * - `large` compacts each removed range that is worth it alone, a while after a removal.
+ * - `joint` compacts the small ranges together, once removals pause.
+ * - `renewals` renews the scans: 'all', or only those that have 'kept' an old snapshot through their last renewal.
+ * - `rest` frees what old snapshots have kept, once they are gone. A *rewrite* reaches entries that an earlier
+ *   compaction had to keep, but needs a write.
+ * - Two more compact what earlier processes have left, and the deleted commits that slow down reads.
  */
 import { elapsedMsOf } from '../../../../contract/clock.js'
 import { isGoetheError } from '../../../../contract/errors.js'
@@ -150,6 +159,7 @@ export class SpaceRecovery {
   /** If entries and their deletions are in one table, a plain compaction may not reach them. Only a write helps then. */
   async #dropDeleted(compaction: StoreCompaction, range: EmptyRange): Promise<void> {
     const { isReadOnly, removeKeys: remove } = this.#context
+    // A replica has a local database, in which it frees its space by itself.
     const mayWrite = !isReadOnly || this.#store.root.localCopy !== undefined
     await this.#renewReaders('all')
     // That write must get a table of its own, above the one with the deletions.

@@ -2,6 +2,9 @@
  * Counts the events that a trim takes from consumers that have not finished them. Afterwards nothing could tell which of
  * them a query has wanted. Each step counts while appends go on, and adds the counts to the cursors in its own batch.
  * A plain cursor gets no count, but the id of its last lost event (see missed-events.ts in the contract).
+ *
+ * A plain cursor is one that no worker has used. Its `missedTo` is that id, and `missedSince` tells since when the id
+ * has been after its position. The `head` of a cursor is its record without the long lists that are stored apart.
  */
 import { checkCursorTopics } from '../../../../contract/arguments/cursor-topics.js'
 import { isGoetheError } from '../../../../contract/errors.js'
@@ -69,6 +72,7 @@ export class TrimLosses {
         !this.#tracksLoss(topics, consumer, head)
       )
         continue
+      // The sweep of a workflow journal copies the open runs before it trims, so these consumers lose nothing.
       if (journalConsumers.includes(consumer) && (await this.#isJournal())) continue
       const stored = await loadCursor(store, key, value)
       if (stored === undefined || stored instanceof Error) continue
@@ -77,6 +81,7 @@ export class TrimLosses {
       losses.push(loss)
       const { getsAll, gets, queries } = cursorFilterOf(checkCursorTopics(topics).selector, record)
       const redactions = within(redactionsPrefix(store, this.#topic))
+      // The cursor gets each event of this one topic, and none is redacted, so the sequences tell the count.
       if (getsAll && (await scans.keys(redactions, 1)).length === 0) {
         const after = Math.max(record.sequence, trimmed.sequence)
         loss.count = end.sequence - after - countBetween(record.acknowledged, after, end.sequence)
@@ -136,7 +141,9 @@ export class TrimLosses {
   #tracksLoss(topics: string, consumer: string, head: CursorRecord): boolean {
     if (hasHadWorkers(head)) return true
     const { id, updatedAt, session, missedTo = 0n, missedSince = 0n } = head
+    // The notes on replayed dead letters and the reports of projections are stored as cursors, but read nothing.
     if (consumer === replayConsumer || head.report !== undefined) return false
+    // Nobody has read with this cursor or committed to it.
     if (updatedAt === 0n && session === 0) return false
     // The sequence of such a cursor tells of its loss, and a topic may have very many of them.
     if (topics === this.#topic && head.queries === undefined && updatedAt > 0n) return false
@@ -180,6 +187,7 @@ function openTest({ id: passedId, acknowledged, ahead }: CursorRecord): EventTes
       while ((acknowledged[at]?.to ?? Infinity) < sequence) at++
       return sequence < (acknowledged[at]?.from ?? Infinity)
     }
+    // A cursor of several topics divides the ids after its position into spans. Only an open span has `attempts`.
     while ((ahead.spans[at]?.to ?? Infinity) < id) at++
     return at === ahead.spans.length || ahead.spans[at]!.attempts !== undefined
   }
