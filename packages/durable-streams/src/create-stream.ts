@@ -1,4 +1,9 @@
-/** Creates streams and forks. Repeating a request for a stream that exists changes nothing. */
+/**
+ * Creates streams and forks. Repeating a request for a stream that exists changes nothing.
+ *
+ * A *fork* is a stream that inherits the messages of its source up to an offset. A stream is 'kept' if it was deleted
+ * or has expired, but forks still need its events. Otherwise such a stream is 'absent', like one that never existed.
+ */
 import { deleteLoaded } from './delete-stream.js'
 import { type ForkPoint, forkPointOf } from './fork-point.js'
 import { StreamChanges } from './stream-changes.js'
@@ -23,6 +28,7 @@ export interface ForkRequest {
   readonly source: string
   /** Default: the end of the source. */
   readonly offset: StreamPosition | undefined
+  /** So many messages or bytes after the offset are inherited too. */
   readonly subOffset: number
 }
 
@@ -57,6 +63,7 @@ export function createStream(
   request: CreateRequest,
 ): Promise<Created> {
   const { fork } = request
+  // `decide` tries again after a conflict. A stream that was only found may be stale, so it confirms that result.
   const work = (): Promise<Created> =>
     streams.decide(
       () => createOrFind(streams, request),
@@ -94,6 +101,7 @@ async function create(streams: Streams, before: Stream, request: CreateRequest):
   const record: StreamRecord = {
     contentType,
     ...expiry,
+    // A caller who may not delete events must not remove those of other APIs through an expiry.
     expiresOnlyMarked: (hasExpiry(expiry) && !request.mayDelete) || undefined,
     isClosed: isClosed || undefined,
     start: startAfter(before),

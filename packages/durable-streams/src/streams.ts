@@ -65,6 +65,7 @@ export class Streams {
     const described = await this.#describe(topic)
     const last = described?.last ?? beginning
     const changed = change ?? beginning
+    // A topic that only other APIs have used has no state, and counts as a stream of JSON.
     const stored = change === undefined ? recordOfTopic : recordOf(change)
     const common = { topic, changed, last, createdId: described && createdIdOf(described) }
     if (change === undefined || stored.deleted === 'removed') {
@@ -151,6 +152,7 @@ export class Streams {
 
   async #recordRead(topic: string): Promise<void> {
     try {
+      // The position means nothing. The seek sets the cursor's `updatedAt`, which `#touchedAt` reads.
       await this.log.cursor(stateTopicOf(topic), reader).seek('start')
     } catch {
       // The next read tries again.

@@ -81,6 +81,7 @@ export async function* recordsOf(
   const whole = utf8TextOf(input, name, encoding)
   const rest = skipLines ? withoutFirstLines(skipLines, whole, name) : whole
   const body = skipFooter ? withoutLastLines(skipFooter, rest, name, onNote) : rest
+  // A line that describes an event, as in an export, may be much longer than one that is itself the payload.
   const mayBeLong = needsJson || format === 'events' || options.skipBadRows
   const bytesMax = mayBeLong ? describingBytesMax : lineBytesMax
   const textOptions = { ...options, name, linesBefore: skipLines ?? 0, bytesMax, onNote }

@@ -60,6 +60,7 @@ class SqliteStore<Database extends SqliteDatabase> implements ProjectionStore<Da
     )
     const change = plan(this.#state())
     if (change === undefined) return
+    // If a step commits the transaction itself, this state shows that the steps are unfinished.
     if (change.unfinishedState !== undefined) this.#write(change.unfinishedState)
     this.#database.exec('SAVEPOINT goethe_steps')
     for (const step of change.steps) assertNoPromise(step(this.#database))

@@ -274,6 +274,7 @@ export class Participant {
       try {
         // A process of root would create files that the directory's user cannot open. So it first waits for a process
         // of that user, which may be taking over just now.
+        // A tool, which runs beside an application, never becomes the owner in that case.
         const { isTool = false } = this.options
         const refusal = otherUserError(this.directory, { evenIfEmpty: isTool })
         const waits = isShared(this.directory) && performance.now() - beganMs < lockedMs

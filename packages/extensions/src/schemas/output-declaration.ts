@@ -137,6 +137,8 @@ class Writer {
   /** The schema lists the keys of a record, and looks for none. Only its keys tell of an object that a transform makes. */
   #isRecord(value: object, path: readonly string[], around: Around): boolean {
     const name = fieldOf({ path })
+    // `watch` runs the schema on proxies. It tells the missing fields that the schema has looked for, and the objects
+    // whose keys it has listed.
     const { absent, listed } = watch(JSON.stringify(around({})), this.#run)
     if (absent.some((field) => field.name.startsWith(`${name}.`))) return false
     return (

@@ -60,6 +60,7 @@ export function withSchemas<
   if (journals !== undefined && !Array.isArray(journals))
     throw new ArgumentError(`'journals' must be a list of topics; got ${describeValue(journals)}`)
   const formOf = exact ? storedOutput : storedInput
+  // An event with `uncheckedKey` needs no schema. A workflow's journal shares its writes with the application's events.
   const checkedOne = (
     event: Payload | NewEvent,
     topic = '',
@@ -105,6 +106,7 @@ export function withSchemas<
     consumer: (topics, name, options) =>
       checkedConsumer(log.consumer(topics, name, options), checked, options?.onWarning),
   }
+  // A server uses the log below this wrapper, and replaces only these members for its callers.
   const forCallers = (served: Appends): object => ({
     ...(strict && { [needsTypesKey]: true }),
     importFrom: refuseImport,
@@ -122,6 +124,8 @@ function checkedAppends(log: Appends, check: Check): Appends {
     (event: Payload | NewEvent, ownTopic?: string) => {
       const time = (event as NewEvent | undefined)?.time ?? conditions?.time
       const checked = check(event, ownTopic ?? topic, time)
+      // The log compares a retry with the stored event, but a schema may generate new defaults each time. So the event
+      // gets a digest of what the program gave: for the program's own producer, or else for the event's key.
       return isNamedByProgram(conditions?.producer ?? undefined)
         ? withProducerDigest(event, checked)
         : withGivenFingerprint(topic, event, checked)

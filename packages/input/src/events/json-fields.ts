@@ -24,6 +24,7 @@ export function jsonObjectOf({ payload, place, row, json }: InputRecord): JsonOb
   try {
     value = JSON.parse(text)
   } catch (cause) {
+    // A line that looks like a comment or a Markdown fence gets an error of its own.
     refuseRemark(text, place, 'JSON')
     throw new InputError(`${place} is not JSON`, {
       advice: /^[{[]/.test(text)

@@ -100,9 +100,12 @@ export class ImportPlan {
     const log = this.#log!
     const { resume, resumeAfter, add, storesWholeRecords } = this.#options
     // The log itself skips the rows whose keys it has.
+    // But an earlier import may have stored the same rows without keys, which `refusingUnkeyed` notices.
     if (first.key !== undefined)
       return storesWholeRecords && !add ? refusingUnkeyed(log, stored) : undefined
     const hasTime = first.time !== undefined
+    // No event of the topic comes from an earlier run of this import. Without `add`, a row that it has is still not
+    // appended: a new import refuses it, and a resumed one skips it.
     if (!resume && (resumeAfter === undefined || stored.last.id <= resumeAfter)) {
       if (add) return undefined
       if (!hasTime) throw this.#usedTopicError(stored)
@@ -110,6 +113,7 @@ export class ImportPlan {
       return refusingTrimmed(stored, equalRowTest(log, stored, 0n, this.#options))
     }
     if (resume && add && hasTime) return equalRowTest(log, stored, resumeAfter ?? 0n, this.#options)
+    // This test also recognizes rows without a time, and trimmed or edited ones, by their positions.
     const imported = await ImportedEvents.open(log, stored, {
       ...this.#options,
       startId: resumeAfter ?? 0n,
@@ -160,6 +164,7 @@ function equalRowTest(
     if (row.time !== undefined) {
       const sequence = await rows.take(row, millisecondOf(row.time))
       if (sequence !== undefined) return !rows.isExpired(sequence)
+      // A lookalike is an event that may be this row in another form, which a schema or another option has given it.
       const lookalike = await rows.takeLookalike(row, millisecondOf(row.time), place)
       if (lookalike !== undefined && !allowChanged) throw lookalikeError(row, place, lookalike)
       return lookalike !== undefined

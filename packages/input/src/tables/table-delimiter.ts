@@ -105,6 +105,7 @@ function readingOf(sample: string, delimiter: string, options: ShapeOptions): Re
   const dataRows = dataRowsOf(rows)
   const data = (dataRows.length > 0 ? dataRows : rows).map(({ record }) => record)
   const top = data.slice(0, titlesMax + 1)
+  // A row's model is the earlier row of several values whose width it fits. The two are the pair.
   const modelOf = (cells: Cells, at: number): Cells | undefined =>
     top.slice(0, at).find((above) => hasSeveralValues(above) && fits(cells, above))
   const firstAt = top.findIndex(hasSeveralValues)
@@ -180,6 +181,7 @@ function hasOnlyNames(cells: Cells): boolean {
 }
 
 function rankOf({ pairAt, firstAt }: Reading): number {
+  // The lowest rank wins, and each reading with a pair comes before all without one.
   return pairAt ?? 2 ** 32 + firstAt
 }
 

@@ -6,6 +6,9 @@
 --
 -- A part is what one append adds to one topic, with its conditions. An `appendAll` has several
 -- parts. `p` is the part at hand.
+--
+-- An event is [type, tags, metadata, offset, length], with tabs between its tags. Its offset in
+-- `payloads` counts from the `shift` of its part.
 
 -- Looks up all keys in one query. `are_new` has an element for each event with a key. `refusal` is
 -- the outcome { part, event, key } for the first event whose key stands for other content.
@@ -17,6 +20,8 @@ begin
   select
     array_agg(stored is null and is_first order by part, n),
     min(array[part, n]) filter (where case
+      -- `stored` has the tags of the first stored event with this key. The last of them begins with
+      -- chr(3) if it is a digest, and with chr(2) if it is the shape of an append.
       when stored is null then digest <> first_digest
       when ascii(stored[cardinality(stored)]) = 3 then digest <> stored[cardinality(stored)]
       -- A redaction has taken the digest. The tag of a shape tells of an append of several events.

@@ -3,6 +3,8 @@
 -- `imported_topics` has the topics of the export, and `theirs` is one of its rows. A topic with
 -- another `first_id` was deleted and created again. `trimmed_id` is the last id that a trim has
 -- removed from a topic.
+--
+-- `with fixed plans` stands for planner settings that make the plans independent of statistics.
 
 -- Repeats trims and deletions in the log's topics { after } a name. Answers the name for the next
 -- step, or null.
@@ -32,6 +34,7 @@ begin
     where topic = t.topic;
     is_deleted := not found or theirs.first_id > t.first_id;
     if is_deleted or theirs.trimmed_id > t.trimmed_id then
+      -- This bounds one step of the removal. The nulls set no limit by sequence or by bytes.
       step := goethe.next_step(
         t, last_id, case when is_deleted then last_id else theirs.trimmed_id end, null, null);
       work_left := work_left - goethe.remove_events(t, step.end_id, now);
@@ -227,6 +230,7 @@ begin
   if result.redacted is not null then
     perform goethe.note_redaction(result.redacted, goethe.now(request));
   end if;
+  -- Readers see the events up to the last mark.
   insert into goethe.marks (id)
   values ((request->>'lastId')::bigint);
   return jsonb_build_object('count', result.count, 'bytes', result.bytes);

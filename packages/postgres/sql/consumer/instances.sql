@@ -14,6 +14,8 @@
 --
 -- The `team` of a cursor is the session that all its workers share. A worker with another one is
 -- fenced.
+--
+-- `with fixed plans` stands for planner settings that make the plans independent of statistics.
 
 create function goethe.is_running(i goethe.instances) returns boolean language sql stable as $$
   select i.left_at is null and i.lives_until > now()
@@ -210,6 +212,7 @@ end $$;
 create function goethe.join_consumer(request jsonb) returns jsonb
 language plpgsql with fixed plans as $$
 declare
+  -- The cursors with the same name and other topics, whose progress this one is to take over.
   sources bigint[] := goethe.sources_of(request);
   c goethe.cursors;
   waits boolean;
@@ -219,6 +222,7 @@ declare
   step record;
   narrowed_after text;
 begin
+  -- A keeper is the cursor that holds the events of a workflow journal. No consumer may move it.
   perform goethe.refuse_keeper(request);
   -- Only a consumer that inherits changes other cursors, so only it takes their lock alone.
   if sources = '{}' then
@@ -239,6 +243,7 @@ begin
       return jsonb_build_object('waits', true, 'change', goethe.last_change());
     end if;
   end if;
+  -- `true` creates a missing cursor.
   c := goethe.lock_cursor(request, true);
   -- `updated_at` is 0 until the cursor has a position.
   is_new := c.updated_at = 0;
@@ -246,6 +251,7 @@ begin
     first_position := goethe.place_before(
       c.topics,
       case
+        -- `kept_end` is where the end was when the consumer began to wait for its sources.
         when jsonb_exists(request, 'isFromEnd') and c.kept_end is not null and sources <> '{}'
           then jsonb_build_object('id', c.kept_end + 1)
         else request->'from'
@@ -256,6 +262,7 @@ begin
     c.updated_at := goethe.now(request);
   end if;
   if sources <> '{}' then
+    -- A cursor that has begun behind an unfinished event of a source can no longer inherit.
     if is_new or not goethe.has_skipped_backlog(c, sources) then
       if goethe.narrows_sources(request->'query', sources) then
         warning := 'narrowerHeir';

@@ -8,6 +8,9 @@
 --
 -- The `team` of a cursor is the session that all its workers share. A worker with another one is
 -- fenced.
+--
+-- `incarnation` changes with each start, failover or restore of the database. `with fixed plans`
+-- stands for planner settings that make the plans independent of statistics.
 
 -- The deliveries that a program has yet to settle. All those before `open_from` have ended.
 create function goethe.open_rows(w goethe.remote_workers) returns setof goethe.remote_deliveries

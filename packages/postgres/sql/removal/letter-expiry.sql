@@ -10,6 +10,10 @@
 --
 -- An imported letter has the id of another log in its origin. So any event that has arrived before
 -- it may be its original.
+--
+-- The source is TOPIC, and a letter's original is the event that has failed there. A letter is open
+-- until it is retried, discarded or redacted. 13 is the length of '/dead-letters'.
+-- `with fixed plans` stands for planner settings that make the plans independent of statistics.
 
 -- The `deadLetter` in the metadata of an event. The error may have text that jsonb refuses.
 create function goethe.origin_of(metadata text) returns jsonb language sql stable as $$
@@ -17,7 +21,8 @@ create function goethe.origin_of(metadata text) returns jsonb language sql stabl
     regexp_replace(metadata, '\\u(0000|[dD][89a-fA-F]..)', '\\ufffd', 'g'), 'UTF8'))->'deadLetter'
 $$;
 
--- See `followingMark` and `followsSource` in core.
+-- A retention with this impossible count says that the letters follow their source, and have no
+-- limits of their own. Core calls it `followingMark`.
 create function goethe.orphan_mark() returns jsonb language sql immutable as $$
   select '{"count": 9007199254740990}'::jsonb
 $$;
@@ -33,13 +38,15 @@ create function goethe.letter_retention(source jsonb) returns jsonb language sql
     jsonb_strip_nulls(jsonb_build_object('ageMs', source->'ageMs', 'bytes', source->'bytes')), '{}')
 $$;
 
+-- Release 0.14 has copied the age and the bytes of the source instead, which means the same.
 create function goethe.follows_source(letters jsonb, source jsonb) returns boolean
 language sql stable as $$
   select coalesce(letters @> goethe.orphan_mark(), false)
     or letters is not distinct from goethe.letter_retention(source)
 $$;
 
--- See following-letters.ts in core. The caller holds the log's lock.
+-- Replaces such a copy by the mark. Call it before the retention of the source changes, because the
+-- copy would then look like a retention of its own. The caller holds the log's lock.
 create function goethe.mark_following_letters(source text, letters text) returns void
 language plpgsql as $$
 declare
@@ -73,6 +80,8 @@ begin
   order by topic, id
   limit 1;
   if not found then return null; end if;
+  -- A name has at most 255 bytes, so the letters of a longer source have a hash in their name.
+  -- Those of the server's own topics begin with '_'.
   if octet_length(source) > 242 or t.topic = '_' || source || '/dead-letters' then
     return source;
   end if;
@@ -218,6 +227,7 @@ begin
     bytes_left := bytes_left - greatest(octet_length(e.payload), 1);
     is_beyond_bytes := coalesce(bytes_left >= (request->>'letterBytes')::bigint, false);
     -- A deletion redacts its letters. Other letters without an original come from an import.
+    -- `is_part` marks a letter that goes with its original, whatever the topic's retention is.
     is_part := is_letter and (
       coalesce(goethe.origin_of(e.metadata)->'isDefault' = 'true', false)
       or (is_deleted and goethe.is_redacted(e)));

@@ -7,6 +7,10 @@
 -- The name of a scheduled event is its `topic` and its `key`. Its position is its time `at_ms`, and
 -- then its `number`. `scheduled_ms` is when the key got its first time. Times that end in `_ms` are
 -- UNIX milliseconds, and `now` is in nanoseconds.
+--
+-- `note_change` moves the log's point in its history, and wakes the processes that wait for a
+-- change. `with fixed plans` stands for planner settings that make the plans independent of
+-- statistics.
 
 -- The present time in UNIX milliseconds.
 create function goethe.time_ms(request jsonb) returns jsonb language sql as $$
@@ -60,7 +64,8 @@ begin
       now / 1000000,
       given.event->>0,
       string_to_array(given.event->>1, E'\t'),
-      -- The log's last id replaces the 20 zeros. Core's scheduled-after.ts explains this field.
+      -- The log's last id replaces the 20 zeros, which begin at character 21. So the event tells
+      -- when it was scheduled. Workflows use that for their starts.
       case
         when starts_with(given.event->>2, '{"$scheduledAfter":"00000000000000000000"')
           then overlay(given.event->>2 placing lpad(goethe.last_id()::text, 20, '0') from 21)
@@ -97,7 +102,7 @@ begin
       search = excluded.search,
       after = excluded.after,
       recurrence = excluded.recurrence
-    -- Core's scheduled-after.ts explains this field too.
+    -- An event with `$keepsFormer` does not replace one that waits under its key.
     where coalesce(excluded.metadata, '') not like '{"$scheduledAfter":"%","$keepsFormer":true%'
     returning at_ms)
   select min(at_ms)

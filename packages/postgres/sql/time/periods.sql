@@ -17,6 +17,9 @@
 -- millions of them in a row. A run is such a range of ids, in which all events of one list are out
 -- of order. The lists store where their runs begin and end, so `find_in_order` skips a run with one
 -- lookup.
+--
+-- `mark` is the id up to which events may be read. `with fixed plans` stands for planner settings
+-- that make the plans independent of statistics.
 
 -- The first events with sort keys from `low` up to, but without, `high`, and with ids up to `mark`.
 -- Backwards, the last ones, latest first. Null for `count_max` allows any number.

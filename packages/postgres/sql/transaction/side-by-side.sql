@@ -18,6 +18,9 @@
 -- src/append/short-ways.int.test.ts compares the two.
 --
 -- A part is what one append adds to one topic, with its conditions.
+-- Until COMMIT, each call is a row of `staged`. A round lasts from one assignment of ids to the
+-- next. A round may begin with a pause, in which nothing becomes pending, so that an export can get
+-- a snapshot without pending events.
 
 -- The lock ids of a transaction, in ascending order, and those of the locks that it must hold
 -- alone. Both are null if it cannot commit side by side. A request that allows that has { keys:

@@ -16,7 +16,11 @@ import {
 } from '@goethe/core/internal/format'
 import { type ItemRow, type NamedRecord, hashedTextOf } from './records.js'
 
-/** See `export_deliveries` in export-cursors.sql. */
+/**
+ * An open event, from `export_deliveries` in export-cursors.sql. `delayMs` is set for a retry. For one topic, `before`
+ * is the id of the previous event. For several, it is the number of finished events since the previous delivery. An
+ * interrupted job was begun, although it has neither an attempt nor a delay.
+ */
 type Delivery = readonly [
   topic: string,
   id: string,
@@ -50,7 +54,9 @@ interface ExportedCursor extends ExportedNotes {
   readonly replays: readonly Delivery[]
   /** The number of finished events after the last delivery. */
   readonly lastFinished: number
+  /** For a cursor that waits to inherit the progress of others: where the end was when it began to wait. */
   readonly keptEnd: string | null
+  /** The `last_use` of each cursor from which this one has inherited, by its topics. An import may make it negative. */
   readonly sources: Readonly<Record<string, number>>
   /** True if another cursor has inherited from this one. */
   readonly hasHeir: boolean
@@ -111,6 +117,7 @@ function withSequences(record: CursorRecord, row: ExportedCursor): CursorRecord 
   let from = 1
   for (const [, , sequence, count, delayMs, before] of row.deliveries) {
     if (from < sequence) finished.push({ from, to: sequence - 1, toId: BigInt(before) })
+    // The record implies one attempt for an open event up to `deliveredTo`, and none for a later one.
     if (sequence <= deliveredTo && count !== 1) attempts.set(sequence, count)
     if (delayMs !== null) ranges.push({ from: sequence, to: sequence, delayMs })
     from = sequence + 1

@@ -42,7 +42,9 @@ export function ownPool(driver: typeof Driver, address: string, max: number): Po
   const idleSinceMs = new WeakMap<PoolClient, number>()
   pool.on('release', (_, client) => idleSinceMs.set(client, Date.now()))
   const connectOnce = pool.connect.bind(pool)
+  // If the server refuses TLS, and nobody has asked for it, `withFallback` connects again in plain text.
   const connect = (): Promise<PoolClient> => withFallback(Client, () => connectOnce())
+  // The first connections keep the memory of routines that only the opening needs, so they are replaced once.
   replaceFirstConnections(pool, {
     take: () => connectOnce(),
     withFallback: (open) => withFallback(Client, open),
@@ -80,6 +82,7 @@ function withTests(
         testMs = Math.min(Math.max(Date.now() - askedAtMs, testMsMin), answerMsMax)
       if (sinceMs === undefined || askedAtMs - sinceMs < idleConnectionMs) return client
       if (!hasFailed && (await answers(client, testMs))) return client
+      // `true` closes the connection.
       client.release(true)
     }
   }

@@ -1,4 +1,13 @@
-/** The operations of instances.sql, consume.sql, rest.sql, idle.sql and dead-letters.sql. */
+/**
+ * The requests and results of the routines in instances.sql, consume.sql, rest.sql, idle.sql and dead-letters.sql.
+ *
+ * - `team` is the session that all workers of a cursor share. A worker with another one is fenced.
+ * - `moves` grows when a seek or a new order ends the leases, and `wakes` when waiting workers should call again.
+ * - `mark` is the id up to which events may be read, and `change` the number of the log's last change of cursors,
+ *   deliveries or scheduled events.
+ * - An instance counts as gone after `silenceMs`. Its query and its order then wait for `absenceMs`. After an outage,
+ *   all instances get `returnMs` to come back.
+ */
 import type { TopicSelector } from '@goethe/core/internal/api'
 import type { CheckedLimitEach } from '@goethe/core/internal/consumer'
 import type { CursorName, Flag, Id, SeekTarget, Query } from './fields.js'
@@ -71,13 +80,13 @@ export interface InstanceRequest extends CursorName {
   readonly query?: Query
   readonly orderBy?: string | undefined
   readonly limit?: LimitRequest | undefined
-  /** See key-limits.sql. */
+  /** The limit for each value of a tag, or for each topic. key-limits.sql applies it. */
   readonly limitEach?: CheckedLimitEach | undefined
   readonly silenceMs: number
   readonly returnMs: number
 }
 
-/** See job-limits.sql. */
+/** A named limit that workers share: a concurrency, or `count` starts in `perMs`. job-limits.sql applies it. */
 interface LimitRequest {
   readonly name: string
   readonly concurrency?: number | undefined
@@ -112,6 +121,7 @@ export interface WorkerRequest extends InstanceRequest {
 
 /** What a call asks for. */
 export interface Demand {
+  /** So many events begin now, and `ahead` more are leased as a prefetch. */
   readonly wanted: number
   readonly ahead: number
   readonly searches?: Flag
@@ -122,7 +132,7 @@ export interface Demand {
   readonly leaves?: Flag
 }
 
-/** The type `settlement`; see settle.sql. */
+/** What a worker does with one lease: the type `settlement` of settle.sql. 'bury' makes a dead letter of the event. */
 export interface SettlementRow {
   readonly id: Id
   readonly lease: string
@@ -177,7 +187,7 @@ export interface ConsumeAnswer extends Standing, LeasedEvents {
   readonly fenced?: 'taken' | 'deleted'
   readonly refused: Readonly<Record<number, 'ended' | 'redacted'>>
   readonly hasChanged: boolean
-  /** See losses.sql. */
+  /** Set if this worker should warn that trims have removed unfinished events; losses.sql counts them. */
   readonly lost?: number
   readonly limitDiffers?: boolean
   readonly limitEachDiffers?: boolean | null

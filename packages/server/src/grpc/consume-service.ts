@@ -74,12 +74,15 @@ export async function consume(
       const workerId = open.workerId.slice(0, workerIdMax) || consumer.instance
       consumer.claimSlots(workerId, first.value.busyCount ?? 0)
     }
+    // `busy` and `busyCount` tell of the handlers that the worker still runs from before it reconnected. They keep
+    // their values of `orderBy` and their slots of a limit.
     consumer.attend(first.value.busy ?? [], open.endsWithLog, open.instance || undefined)
     consumer.command(
       numbersBelongTo(first.value, consumer.instance) ? first.value : withoutPositions(first.value),
     )
     for (let next = await commands.next(); next.done !== true; next = await commands.next()) {
       consumer.command(next.value)
+      // A client with `tellsEnd` repeats `open` in its last message, because a gateway may end a broken stream.
       if (next.value.open !== undefined) consumer.leave(next.value.open.received)
       hasLeft ||= next.value.open !== undefined
       await consumer.readyForCommand()
@@ -95,6 +98,7 @@ export async function consume(
     // If the instance continues on another connection, this stream must not end it.
     if (consumer.isAttached(send)) {
       const isOver = ended || consumer.hasFailed || call.context.stopping.aborted
+      // After `interrupt`, the cursor still counts this worker, so the next server waits for its return.
       if (!ended && call.context.stopping.aborted) consumer.interrupt()
       if (isOver) await consumers.remove(consumer)
       else consumer.detach(() => void consumers.remove(consumer))

@@ -1,4 +1,10 @@
-/** The postings of the writes since a checkpoint, in memory. */
+/**
+ * The postings of the writes since a checkpoint, in memory.
+ *
+ * A *posting* is an entry of the event index. It leads from a label, such as a topic or a tag, to an event in a stored
+ * block. It has `postingWords` words of 32 bits, and `field` has their offsets. A *removal* hides the earlier postings
+ * of one block, which three words name.
+ */
 import {
   type Fetches,
   type PostingSource,
@@ -23,7 +29,9 @@ interface Removal {
 
 export class RecentPostings implements PostingSource {
   removalCount = 0
+  /** True once there is a posting of a damaged block, which may have any tag. */
   hasUnknownTags = false
+  /** True once there is a posting of a block that has tagged events out of order. */
   mayHaveDisorder = false
   #words = new Uint32Array(0)
   #end = 0

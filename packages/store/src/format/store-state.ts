@@ -1,6 +1,9 @@
 /**
  * The file `state` beside the segments: what the store must know before it reads them. It has a
  * CRC-32 in hexadecimal, a space, and JSON. It is always replaced as a whole.
+ *
+ * A *group* is one numbered write. The store appends it to a *segment* file, and then applies it to LevelDB. A
+ * *checkpoint* makes LevelDB flush its tables, and stores that position here.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -44,7 +47,7 @@ export interface Turn {
   readonly end?: Position
 }
 
-/** See `upload-position.ts`. */
+/** How far a bucket has the store's groups. The store erases and frees nothing behind that position. */
 export interface UploadState {
   /** The groups behind this position stay as they were written. */
   readonly position: Position
@@ -62,7 +65,7 @@ export interface UploadState {
 }
 
 export interface StoreState {
-  /** See `pointer.ts`. */
+  /** Random bytes with which each pointer to a large value begins, so that no other value looks like one. */
   readonly mark: Uint8Array
   /** The tables of LevelDB have everything before this position. */
   readonly flushed: Position
@@ -76,7 +79,10 @@ export interface StoreState {
   readonly eraseBefore?: number | undefined
   /** The segments in which a crash may have torn the writes of an erasure. */
   readonly erasing?: readonly number[] | undefined
-  /** The split keys up to this record were written again before the store closed; see `split-keys.ts`. */
+  /**
+   * LevelDB may split the versions of a key between two tables, and an old one can then return (`split-keys.ts`). Such
+   * keys, up to this record of the MANIFEST, were written again before the store closed.
+   */
   readonly mended?: { readonly manifest: string; readonly offset: number } | undefined
   /** True from a crash until the bytes in use are counted again. */
   readonly mustCount?: true | undefined
@@ -104,6 +110,7 @@ export async function readState(directory: string): Promise<StoreState | undefin
   const path = join(directory, stateName)
   const content = (await readIfThere(path))?.toString()
   if (content === undefined) return undefined
+  // Eight digits and a space precede the JSON, and a line feed follows it.
   const json = content.slice(9, -1)
   if (content !== line(json)) {
     throw damageError(`${path} is damaged: its checksum does not match`)

@@ -56,8 +56,10 @@ async function readRemains(
   versions: Versions,
   member: MemberRepair | undefined,
 ): Promise<Remains> {
+  // A store with segments does not need LevelDB's write-ahead logs, so the last argument leaves them out.
   const losses = await readLevelFiles(original, versions, !segments.exist)
   await segments.read(versions)
+  // The coverage tells for which writes LevelDB can be believed, and for which the segments.
   const coverage = await findCoverage(original, versions, losses, segments)
   const sources = { original, versions, segments, coverage }
   const whole = new StoreRemains(sources, '')
@@ -73,6 +75,7 @@ async function readRemains(
     read: async (key) => (await whole.get(key)).read(),
     write: (key, content) =>
       versions.change(key, content?.length ?? 0, (known) => {
+        // Groups number the writes, so this version counts as later than all that the files have.
         known.segment = { content, group: Infinity, isErased: false }
       }),
   })

@@ -1,4 +1,12 @@
-/** Builds the event index if the store has none or an outdated one, and merges its sorted files, the runs. */
+/**
+ * Builds the event index if the store has none or an outdated one, and merges its sorted files, the runs.
+ *
+ * A *posting* is an entry of the index, and a *removal* hides the postings of a block in earlier runs. A *purge* writes
+ * those runs again, so that a run with many removals can drop them. `builtTo` is the last key that a build has indexed,
+ * and undefined once the index is complete. `generation` changes whenever the index is discarded. A checkpoint stores
+ * the progress. `splitKeys` works around a fault of LevelDB by which a deleted key may return: `mend` writes such keys
+ * again, and a step that may have read one does not count.
+ */
 import { setTimeout as delay } from 'node:timers/promises'
 import { Serial } from '@goethe/core/internal/support'
 import type { FileProblem } from '../damage.js'

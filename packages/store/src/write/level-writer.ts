@@ -1,4 +1,10 @@
-/** Copies the writes from the segments to LevelDB: small values, and pointers to large ones. */
+/**
+ * Copies the writes from the segments to LevelDB: small values, and pointers to large ones.
+ *
+ * A write, or *group*, is in a segment file before it comes here, though not always synced. So LevelDB may lag behind,
+ * and reads find the rest in `pending`. The *buffer* is LevelDB's memtable. It must not reach a table before the
+ * segments have its entries durably.
+ */
 import { assert } from '@goethe/core/internal/basics'
 import type { ClassicLevel } from 'classic-level'
 import { LevelView, type ViewedLevel } from '../leveldb/level-view.js'
@@ -255,6 +261,7 @@ export class LevelWriter {
 
   /** Notes which values are no longer in use after these entries. */
   async #forget(entries: readonly LevelEntry[]): Promise<void> {
+    // `replaces` is true if the key may have a large value already.
     const replacing = entries.filter(({ replaces }) => replaces)
     if (replacing.length === 0) return
     const { pointers, segments, journal } = this.#options

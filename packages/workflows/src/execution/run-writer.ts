@@ -4,6 +4,9 @@
  *
  * After a conflict, it loads the new events. If they are only wake-ups, which anybody may append, it tries again. A
  * record, such as the outcome of a step, means that another worker executes the run.
+ *
+ * A *sweep* copies the open runs to the end of the journal, and trims the rest. A view is out of date if a sweep has
+ * come after its `loadedAfter`.
  */
 import type { AppendEntry } from '@goethe/core'
 import { Serial } from '@goethe/core/internal/support'

@@ -11,6 +11,7 @@ const stateOfEnd = { Completed: 'completed', Failed: 'failed', Cancelled: 'cance
 
 export function stateOf(run: RunState): RunStateName {
   if (run.end !== undefined) return stateOfEnd[run.end.type]
+  // A held run waits for other code or for a lifted retention, and not for one of its operations.
   const hasWork =
     run.held !== undefined ||
     run.pendingWaits.length === 0 ||
@@ -65,6 +66,7 @@ function timesOf(
 
 /** When a worker began the work behind an entry, in milliseconds. Infinity if others may have written the entry. */
 function beginningOf({ type, data, id, reactions }: Entry): number {
+  // Anybody may append a wake-up, but only a worker adds `reactions`, the operations that the function has begun.
   if (type === 'Cancelled' || (wakeUpTypes.includes(type) && !reactions)) return Infinity
   const durationMs = type === 'Done' || type === 'Retrying' ? data?.durationMs : 0
   return dateOf(id).getTime() - (durationMs ?? 0)
@@ -101,6 +103,7 @@ function waitOf(wait: Wait): RunWait {
 }
 
 function timelineEntryOf(entry: Entry): TimelineEntry | [] {
+  // A note is an event about undos that is stored under the type of another.
   if (entry.type === 'Woken' || entry.type === 'Progress' || isNote(entry)) return []
   const head = { type: entry.type, time: dateOf(entry.id) }
   if (entry.data === undefined) return head

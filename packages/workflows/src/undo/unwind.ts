@@ -2,6 +2,10 @@
  * Runs the undos of a run, once the end of its function is stored. It uses only the journal, and no replay, so no
  * release can change what a run must undo. The run first waits for its children, and then runs its undos as children,
  * one at a time. A child or an undo is "settled" once the run has stored how it has really ended.
+ *
+ * A *debt* is the stored undo of an operation, and `run.undoing.names` lists the operations to undo. A *stoppage* is
+ * the error of a run that cannot go on safely. `run.skipped` has the undos and children that a retry with `force` has
+ * given up. A run's *subjects* are the tags by which `erase` finds it.
  */
 import {
   type StoredError,
@@ -70,6 +74,7 @@ async function settleChild(
   const ended = await endedChild(journal, run, name, id)
   if (ended === undefined) return 'waiting'
   const { outcome, child } = ended
+  // The child's work may stand: nothing tells its outcome although it has an undo, or it has stopped before its undos.
   const isInDoubt = ended.isUnknown
     ? run.undoing!.names.includes(name)
     : isStoppage(outcome.error) && child !== undefined && !hasEndedUndone(child)
@@ -81,6 +86,7 @@ async function settleChild(
       ...(outcome.error && { error: errorForParent(outcome.error) }),
     })
   const wait = waiting(run.id, { name, kind: 'child', child: id })
+  // A stopped child whose undos have not begun is cancelled, which begins them.
   const cancellation = child && givenUp(child)
   if (cancellation !== undefined) return merged([wait, cancellation])
   if (child?.isStoppedInDebt && !isRetriedSince(run, ended)) return stopForChild(run, id)
@@ -113,6 +119,7 @@ async function settleUndo(
   // Under its old id, it keeps at least its idempotency keys.
   if (child === undefined) return undoStarted(run, owed, id)
   const wasCancelled = child.cancellation !== undefined || child.end!.type === 'Cancelled'
+  // `revived` is a retry that also takes the cancellation back.
   return merged([wait, wasCancelled ? revived(child, false) : retried(child)])
 }
 

@@ -181,6 +181,7 @@ function writeRoutes(
         onMessage: messageCounter(context, request, body),
         body,
         closes: isClosing,
+        // Messages have no type, so with strict schemas they must stay out of a topic of typed events.
         sparesTypedTopic: context.needsTypes,
         producer: producerOf(headers),
         streamSeq: streamSeqOf(headers),
