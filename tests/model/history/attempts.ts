@@ -54,7 +54,7 @@ export class Attempts {
     const { work, earliest, came, delivery } = attempt
     const before = this.all.filter((one) => one.came.moment < came.moment)
     const span = { begun: earliest.moment, ended: came.moment }
-    check('A pause holds', !this.isPaused(work, span), work.consumer.name, 'gets an event', span)
+    check('A pause lasts', !this.isPaused(work, span), work.consumer.name, 'gets an event', span)
     const { limit, limitEach, maxAttempts = Infinity } = attempt.options
     if (limit)
       judgeLimit(
@@ -164,9 +164,9 @@ function judgeLimit(
   const all = [...before, attempt]
   // An answer that has succeeded proves that the attempt had its place until then.
   const running = all.filter((one) => isAnswered(one) && one.answer.begun > came.moment)
-  check('Limits hold', running.length <= concurrency, running.length, 'run at', came, limit)
+  check('Limits apply', running.length <= concurrency, running.length, 'run at', came, limit)
   const recent = all.filter(({ earliest }) => earliest.ms > came.ms - perMs)
-  check('Limits hold', recent.length <= count, recent.length, 'start until', came, limit)
+  check('Limits apply', recent.length <= count, recent.length, 'start until', came, limit)
 }
 
 function isLast({ delivery, options }: Attempt): boolean {

@@ -120,7 +120,7 @@ export class Jobs {
 
   judgeDescription(work: Work, { running, paused }: ConsumerDescription, span: Span): void {
     const attempts = this.#attempts
-    check('A pause holds', paused === true || !attempts.isPaused(work, span), span, 'lacks it')
+    check('A pause lasts', paused === true || !attempts.isPaused(work, span), span, 'lacks it')
     for (const { id } of running) {
       const done = work.deliveries.find(({ event, ack }) => event.id === id && isBefore(ack, span))
       check('Handled work does not come again', !done, span, 'lists', id, 'as running')
@@ -174,7 +174,7 @@ export class Jobs {
   #countOpen(): void {
     const { open, limit } = this.#attempts
     const places = open.filter(({ options }) => options.limit).map(({ came }) => came.moment)
-    check('Limits hold', places.length <= (limit.concurrency ?? Infinity), places, 'run', limit)
+    check('Limits apply', places.length <= (limit.concurrency ?? Infinity), places, 'run', limit)
   }
 }
 

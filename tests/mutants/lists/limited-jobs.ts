@@ -12,7 +12,7 @@ const conformance = (title: string): Pick<Mutant, 'tests' | 'title'> => ({
 export const mutants: Mutant[] = [
   {
     name: 'the laxest concurrency holds',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'Math.min(...this.#definitions.map(({ concurrency',
     after: 'Math.max(...this.#definitions.map(({ concurrency',
@@ -20,7 +20,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a limit has one place too many',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'this.#concurrency - this.#slotsInUse,',
     after: 'this.#concurrency - this.#slotsInUse + 1,',
@@ -28,7 +28,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a start that is under way does not count for the rate',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: '(nowMs) - this.#starting.size',
     after: '(nowMs)',
@@ -36,7 +36,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a lower priority passes between an ack and the next request',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'binding = claimed',
     after: 'binding = 0',
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a restart frees the places of remote workers',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'this.#kept.add(id, count)',
     after: 'this.#kept.add(id, count - 1)',
@@ -52,7 +52,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'booked starts are never used up',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${level}/plugins/consumer/shared-limits/limit-store.ts`,
     before: 'booked.count -= starts',
     after: 'booked.count -= 0',
@@ -60,7 +60,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a limited delivery leaves before its start is stored',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${level}/plugins/consumer/shared-limits/shared-limit.ts`,
     before: 'resolveAfter(stored)',
     after: 'resolveAfter(Promise.resolve())',
@@ -68,7 +68,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a new group ignores a stored pause',
-    promise: 'A pause holds',
+    promise: 'A pause lasts',
     file: `${level}/plugins/consumer/position/group-cursor.ts`,
     before: '??= record.paused === true',
     after: '??= false',
@@ -76,7 +76,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'running workers do not hear of a pause',
-    promise: 'A pause holds',
+    promise: 'A pause lasts',
     file: `${level}/plugins/consumer/consumer-group.ts`,
     before: 'this.#cursor.isPaused = isPaused',
     after: 'this.#cursor.isPaused &&= isPaused',

@@ -43,7 +43,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'several rounds of tenants in PostgreSQL exceed the room of one',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: 'packages/postgres/sql/consumer/usual-round.sql',
     before: 'limit least(room.slots, k.rounds)',
     after: 'limit k.rounds',

@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.js'
 const conformance = ['packages/postgres/src/conformance.int.test.ts']
 const processes = ['packages/postgres/src/consumer/processes.int.test.ts']
 const limits = {
-  promise: 'Limits hold',
+  promise: 'Limits apply',
   file: 'packages/postgres/sql/consumer/job-limits.sql',
   tests: ['packages/postgres/src/consumer/job-limits.int.test.ts'],
 }
@@ -77,7 +77,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a paused worker in PostgreSQL starts the events that it has leased ahead',
-    promise: 'A pause holds',
+    promise: 'A pause lasts',
     file: 'packages/postgres/src/consumer/worker-calls.ts',
     before: 'this.isPaused = answer.isPaused',
     after: 'this.isPaused = false',

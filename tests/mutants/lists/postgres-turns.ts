@@ -10,7 +10,7 @@ const turns = {
 }
 const lanes = { ...turns, promise: 'Ordered consumers keep the order' }
 const keys = {
-  promise: 'Limits hold',
+  promise: 'Limits apply',
   file: `${sql}/consumer/key-room.sql`,
   tests: [`${source}/consumer/limit-each.int.test.ts`],
 }
@@ -57,7 +57,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a short rate in PostgreSQL erases the starts of a long one',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${sql}/consumer/job-limits.sql`,
     before: 'name = l.name and kept_until <= l.clock_at',
     after: 'name = l.name and at <= l.clock_at - goethe.later(0, window_ms)',

@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a paused worker starts its prefetched events',
-    promise: 'A pause holds',
+    promise: 'A pause lasts',
     file: 'packages/client/src/consume/remote-consumer.ts',
     before: 'report.recall === true || ',
     after: '',

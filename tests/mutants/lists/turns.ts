@@ -77,7 +77,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a value has one place too many',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${consumer}/limits/value-limits.ts`,
     before: 'slots >= this.#concurrency',
     after: 'slots > this.#concurrency',
@@ -85,7 +85,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a reserved start does not count for the rate of its value',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: 'packages/core/src/level/plugins/consumer/shared-limits/value-starts.ts',
     before: 'starts.left(nowMs) > value.starting',
     after: 'starts.left(nowMs) > 0',
@@ -94,7 +94,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a restart forgets the last starts of a value',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: 'packages/core/src/level/plugins/consumer/shared-limits/value-starts.ts',
     before: 'withStarts(recent, value.starting,',
     after: 'withStarts(recent, 0,',
@@ -103,7 +103,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'two handlers from before a restart use one place of their value',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: `${consumer}/handover/busy-keys.ts`,
     before: '(counts.get(key) ?? 0) + 1',
     after: '1',
@@ -112,7 +112,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'short rates displace the starts of a long one',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: 'packages/core/src/level/plugins/consumer/shared-limits/recent-starts.ts',
     before: 'unused.sort((one, other) => one - other)',
     after: 'unused.sort((one, other) => other - one)',

@@ -13,7 +13,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'one worker without a rate turns off the rate of all',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: 'packages/core/src/level/plugins/consumer/limits/value-limits.ts',
     before: 'definitions.some(({ count }) => count !== undefined)',
     after: 'definitions.every(({ count }) => count !== undefined)',

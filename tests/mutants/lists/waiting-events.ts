@@ -53,7 +53,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a client lets an earlier server ignore limitEach',
-    promise: 'Limits hold',
+    promise: 'Limits apply',
     file: 'packages/protocol/src/codecs/consume-open.ts',
     before: 'isSet(name) && !known.includes(name)',
     after: "isSet(name) && name !== 'limitEach' && !known.includes(name)",
