@@ -6,8 +6,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a trim ignores the hold of a cursor over several topics',
     promise: 'Events do not change',
     file: 'packages/core/src/level/plugins/removal/trim-holds.ts',
-    before: 'entriesOf(allTopics)) several.push(entry)',
-    after: 'entriesOf(allTopics)) void entry',
+    before: 'entriesOf(store, scans, allTopics)) several.push(entry)',
+    after: 'entriesOf(store, scans, allTopics)) void entry',
     tests: [
       'packages/core/src/level/plugins/removal/trim-holds.test.ts',
       'packages/core/conformance/memory-level.int.test.ts',

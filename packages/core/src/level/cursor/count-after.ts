@@ -3,12 +3,13 @@ import type { CheckedSelector, CheckedTopics } from '../../contract/arguments/po
 import type { DamagedRange } from '../../contract/errors.js'
 import type { Block } from '../../contract/format/block.js'
 import { lagStepBytes } from '../../contract/limits.js'
-import { lagCommitsMax } from './tuning.js'
+import { blocksPerLagTopic, firstLagTopics, lagCommitsMax, sharedCountsMax } from './tuning.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { blockAt } from '../store/stored-entry.js'
 import { damageAround } from '../store/damaged-range.js'
 import { blocksOfCommit } from '../store/commit-blocks.js'
+import { firstKeptId } from '../state/first-kept-id.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 
 type Several = CheckedSelector & { type: 'prefix' }
@@ -24,14 +25,21 @@ interface Count {
 interface CountContext {
   store: Store
   states: TopicStates
-  largeBlocks?: LargeBlocks | undefined
+  sharedCounts?: SharedCounts | undefined
 }
 
-/**
- * The large blocks that a list of cursors has read, by their topics and last ids. The count for each cursor would
- * otherwise read them again.
- */
-export type LargeBlocks = Map<string, Map<bigint, BlockStart>>
+/** What the counts for one list of cursors have read. The count for each cursor would otherwise read it again. */
+export class SharedCounts {
+  /** By their topics and last ids. */
+  readonly largeBlocks = new Map<string, Map<bigint, BlockStart>>()
+  /** For each topic, the event that the last count has found, and the id after which it has searched. */
+  readonly nextEvents = new Map<string, NextEvent & { afterId: bigint }>()
+}
+
+interface NextEvent {
+  readonly id: bigint
+  readonly sequence: number
+}
 
 interface CountLimit {
   /** The count looks at so many commits at most, and at as many topics. */
@@ -51,14 +59,14 @@ export async function countAfter(
   const { store, states } = context
   let topics: Iterable<string> | AsyncIterable<string>
   let isPartial = false
+  let left = Math.min(stepsMax, topicsMax)
   if (selector.type === 'prefix') {
     const commitsMax = Math.min(stepsMax, lagCommitsMax)
-    const recent = await topicsAfter(store, selector, id, commitsMax, onStep)
+    const recent = await topicsAfter(store, selector, id, { commitsMax, topicsMax: left, onStep })
     isPartial = !recent.areAll && (await hasMoreTopics(store, selector, topicsMax))
     topics = recent.areAll || isPartial ? recent.topics : allTopics(store, selector)
   } else topics = selector.type === 'topic' ? [selector.topic] : selector.topics
   let count = 0
-  let left = Math.min(stepsMax, topicsMax)
   for await (const topic of topics) {
     if (left-- === 0) return { count, isPartial: true }
     onStep?.()
@@ -73,28 +81,52 @@ export async function countAfter(
 }
 
 /**
- * The topics with events after an id, as the commits after it name them. They are not all if there are so
- * many commits that it is faster to look at each topic.
+ * The topics that may have events after an id. The commits after it name them, but also those of all other prefixes.
+ * So once the commits have cost as much as a look at each topic of the prefix would, the result has all of these.
+ * It lacks some if there are more than `commitsMax` commits, and too many topics.
  */
 async function topicsAfter(
   store: Store,
   selector: Several,
   id: bigint,
-  commitsMax: number,
-  onStep: CountLimit['onStep'],
+  {
+    commitsMax,
+    topicsMax,
+    onStep,
+  }: { commitsMax: number; topicsMax: number; onStep: CountLimit['onStep'] },
 ): Promise<{ topics: Set<string>; areAll: boolean }> {
   const { commits } = store.keyspaces
   const range = { ...commits.range(), gte: commits.idKey(id + 1n) }
   const topics = new Set<string>()
-  let count = 0
-  for await (const entry of store.scan(range, { limit: commitsMax + 1 })) {
+  let [count, blocks] = [0, 0]
+  // The topics are listed after so many blocks, so the scan must not read much further ahead.
+  const step = { next: firstLagTopics * blocksPerLagTopic }
+  for await (const entry of store.scan(range, { limit: commitsMax + 1, step })) {
+    if (blocks >= step.next) {
+      const countMax = Math.min(Math.floor(blocks / blocksPerLagTopic), topicsMax)
+      const all = await fewTopics(store, selector, countMax)
+      if (all !== undefined) return { topics: all, areAll: true }
+      step.next = 4 * blocks
+    }
     if (++count > commitsMax) return { topics, areAll: false }
     onStep?.()
     for (const { topic, lastId } of await blocksOfCommit(store, entry)) {
+      blocks++
       if (lastId > id && selector.matches(topic)) topics.add(topic)
     }
   }
   return { topics, areAll: true }
+}
+
+/** The topics of a prefix, or undefined if more than `countMax` names start with it. */
+async function fewTopics(
+  store: Store,
+  { prefix, matches }: Several,
+  countMax: number,
+): Promise<Set<string> | undefined> {
+  const names: string[] = []
+  for await (const name of namesWith(store, prefix, countMax + 1)) names.push(name)
+  return names.length > countMax ? undefined : new Set(names.filter(matches))
 }
 
 async function hasMoreTopics(store: Store, selector: Several, countMax: number): Promise<boolean> {
@@ -105,26 +137,44 @@ async function hasMoreTopics(store: Store, selector: Several, countMax: number):
 }
 
 async function* allTopics(store: Store, { prefix, matches }: Several): AsyncGenerator<string> {
+  for await (const topic of namesWith(store, prefix)) if (matches(topic)) yield topic
+}
+
+async function* namesWith(store: Store, prefix: string, limit = -1): AsyncGenerator<string> {
   const { topics } = store.keyspaces
   const range = prefix === '' ? topics.range() : topics.rangeOf(prefix)
-  for await (const [key] of store.scan(range, { keysOnly: true })) {
-    const topic = topics.text(key)
-    if (matches(topic)) yield topic
-  }
+  for await (const [key] of store.scan(range, { keysOnly: true, limit })) yield topics.text(key)
 }
 
 async function sequenceAfter(
-  { store, largeBlocks }: CountContext,
+  context: CountContext,
   state: TopicState,
   id: bigint,
 ): Promise<number | undefined> {
+  if (id < firstKeptId(state)) return state.trimmed.sequence + 1
+  const nextEvents = context.sharedCounts?.nextEvents
+  const known = nextEvents?.get(state.topic)
+  if (known !== undefined && known.afterId <= id && id < known.id) return known.sequence
+  const next = await eventAfter(context, state, id)
+  if (next !== undefined && nextEvents !== undefined) {
+    if (nextEvents.size >= sharedCountsMax) nextEvents.clear()
+    nextEvents.set(state.topic, { id: next.id, sequence: next.sequence, afterId: id })
+  }
+  return next?.sequence
+}
+
+async function eventAfter(
+  { store, sharedCounts }: CountContext,
+  state: TopicState,
+  id: bigint,
+): Promise<NextEvent | undefined> {
   const { topic } = state
   const range = { gte: state.eventKey(id + 1n), lt: within(state.eventsPrefix).lt }
-  const large = largeBlocks?.get(topic)
+  const large = sharedCounts?.largeBlocks.get(topic)
   if (large !== undefined) {
     for await (const [key] of store.scan(range, { keysOnly: true, limit: 1 })) {
       const known = large.get(trailingId(key))
-      if (known) return sequenceIn(known, id)
+      if (known) return eventIn(known, id)
     }
   }
   const found = await store.first(range)
@@ -134,19 +184,22 @@ async function sequenceAfter(
   const block = blockAt(topic, key, value)
   const isDamaged = block instanceof Error
   // The ids of a merged block have gaps.
-  if (!isDamaged && (block.isMerged || value.length <= lagStepBytes))
-    return block.firstSequence + block.indexOf(id + 1n)
+  if (!isDamaged && (block.isMerged || value.length <= lagStepBytes)) {
+    const index = block.indexOf(id + 1n)
+    return { id: block.idAt(index), sequence: block.firstSequence + index }
+  }
   const { firstId, firstSequence } = isDamaged
     ? latestStartOf(await damageAround(store, { topic, lastId }))
     : block
   const start = { firstId, firstSequence }
-  largeBlocks?.set(topic, new Map(large).set(lastId, start))
-  return sequenceIn(start, id)
+  sharedCounts?.largeBlocks.set(topic, new Map(large).set(lastId, start))
+  return eventIn(start, id)
 }
 
-/** The first sequence after an id, among events whose ids have no gaps. */
-function sequenceIn({ firstId, firstSequence }: BlockStart, id: bigint): number {
-  return firstSequence + Math.max(Number(id + 1n - firstId), 0)
+/** The first event after an id, among events whose ids have no gaps. */
+function eventIn({ firstId, firstSequence }: BlockStart, id: bigint): NextEvent {
+  const nextId = id < firstId ? firstId : id + 1n
+  return { id: nextId, sequence: firstSequence + Number(nextId - firstId) }
 }
 
 /**

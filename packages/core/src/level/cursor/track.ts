@@ -7,7 +7,7 @@ import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { Store } from '../store/store.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
-import type { LargeBlocks } from './count-after.js'
+import type { SharedCounts } from './count-after.js'
 
 export interface Track {
   /**
@@ -49,7 +49,7 @@ export async function lagOf(
 export interface TrackContext {
   store: Store
   states: TopicStates
-  largeBlocks?: LargeBlocks
+  sharedCounts?: SharedCounts
   /** The last id of the log. */
   lastId(): bigint
   /** Returns the id of the event with this sequence, if that needs no read. */

@@ -16,3 +16,12 @@ export const removedRangesMax = 10_000
  * many commits at most. If there are more, it looks at each topic.
  */
 export const lagCommitsMax = 10_000
+
+/** For that count, a look at one topic costs about as much as so many blocks that commits name. */
+export const blocksPerLagTopic = 10
+
+/** The count first lists the topics of a prefix when the commits have cost as much as so many topics. */
+export const firstLagTopics = 16
+
+/** Topics for which a list of cursors remembers the next event, about 150 bytes each. One lag counts no more topics. */
+export const sharedCountsMax = 10_000

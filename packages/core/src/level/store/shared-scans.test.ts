@@ -46,3 +46,20 @@ it('a hundred empty ranges cost one iterator', async () => {
   expect(found.flat().map(text)).toEqual(['50:reader'])
   expect(scan).toHaveBeenCalledTimes(1)
 })
+
+it('callers that wait together share a read, but none joins a read in flight', async () => {
+  const scans = new SharedScans(await storeWith(['a']))
+  const reads: PromiseWithResolvers<string>[] = []
+  const read = (): Promise<string> => {
+    reads.push(Promise.withResolvers())
+    return reads.at(-1)!.promise
+  }
+  const early = Promise.allSettled([scans.together(read), scans.together(read)])
+  await expect.poll(() => reads.length).toBe(1)
+  const late = Promise.all([scans.together(read), scans.together(read)])
+  reads[0]!.reject(new Error('The disk has failed'))
+  expect(await early).toMatchObject([{ status: 'rejected' }, { status: 'rejected' }])
+  await expect.poll(() => reads.length).toBe(2)
+  reads[1]!.resolve('after the write')
+  expect(await late).toEqual(['after the write', 'after the write'])
+})

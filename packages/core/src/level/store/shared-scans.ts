@@ -15,6 +15,8 @@ interface Request {
   reject(error: unknown): void
 }
 
+type SharedRead<Result> = (store: Store, scans: SharedScans) => Promise<Result>
+
 /** A range with this many keys gets a scan of its own. */
 const keysAhead = 32
 
@@ -22,6 +24,8 @@ export class SharedScans {
   readonly #store: Store
   #waiting: Request[] = []
   #isReading = false
+  /** For each function of `together`, its last read, and whether that has yet to begin. */
+  readonly #reads = new Map<SharedRead<unknown>, { result: Promise<unknown>; isWaiting: boolean }>()
 
   constructor(store: Store) {
     this.#store = store
@@ -40,6 +44,26 @@ export class SharedScans {
   async keys(range: ClosedRange, limit = Infinity): Promise<Uint8Array[]> {
     const keys = await this.#fewKeys(range)
     return keys?.slice(0, limit) ?? this.#firstKeys(range, limit)
+  }
+
+  /**
+   * Resolves with the result of a read that begins after the call. Callers that wait together with the same function
+   * share one read. It never joins a read in flight, which could lack a write that has ended before the call.
+   */
+  together<Result>(read: SharedRead<Result>): Promise<Result> {
+    const last = this.#reads.get(read)
+    if (last?.isWaiting) return last.result as Promise<Result>
+    const begin = async (): Promise<Result> => {
+      next.isWaiting = false
+      try {
+        return await read(this.#store, this)
+      } finally {
+        if (this.#reads.get(read) === next) this.#reads.delete(read)
+      }
+    }
+    const next = { result: Promise.resolve(last?.result).then(begin, begin), isWaiting: true }
+    this.#reads.set(read, next)
+    return next.result
   }
 
   #fewKeys(range: ClosedRange): Promise<Uint8Array[] | undefined> {

@@ -1,4 +1,5 @@
 /** Finds the events that a trim must keep, because a consumer has yet to handle them. */
+import type { ReadTopics } from '../../../contract/api/read-api.js'
 import {
   allTopics,
   checkCursorTopics,
@@ -116,6 +117,7 @@ export async function holderOf(
 
 interface CursorEntry {
   readonly topics: string
+  readonly selection: ReadTopics
   readonly consumer: string
   readonly key: Uint8Array
   readonly value: Uint8Array
@@ -129,24 +131,37 @@ export async function* cursorsOf(
   { store, scans }: HoldContext,
   topic: string,
 ): AsyncGenerator<CursorEntry> {
-  const { cursors } = store.keyspaces
-  async function* entriesOf(name: string): AsyncGenerator<CursorEntry> {
-    for await (const [key, value] of scans.entries(within(cursors.topicPrefix(name)))) {
-      const { topic: topics, name: consumer } = cursors.names(key)
-      if (selects(topicsOfCursor(topics), topic)) yield { topics, consumer, key, value }
-    }
-  }
-  // All cursors over several topics have keys with the same prefix. Only these can have ceded a topic.
-  const several: CursorEntry[] = []
-  for await (const entry of entriesOf(allTopics)) several.push(entry)
+  const readsTopic = ({ selection }: CursorEntry): boolean => selects(selection, topic)
+  // Only these can have ceded a topic. The trims of a run of retention would each read all of them.
+  const several = (await scans.together(cursorsOverSeveral)).filter(readsTopic)
   const byConsumer = Map.groupBy(several, ({ consumer }) => consumer)
-  for await (const entry of entriesOf(topic)) {
+  for await (const entry of entriesOf(store, scans, topic)) {
+    if (!readsTopic(entry)) continue
     byConsumer.get(entry.consumer)?.push(entry)
     yield entry
   }
   for (const entry of several) {
     const others = byConsumer.get(entry.consumer)!.filter((other) => other !== entry)
     if (!others.some((successor) => hasEntryCeded(entry, successor))) yield entry
+  }
+}
+
+/** All cursors over several topics have keys with the same prefix. */
+async function cursorsOverSeveral(store: Store, scans: SharedScans): Promise<CursorEntry[]> {
+  const several: CursorEntry[] = []
+  for await (const entry of entriesOf(store, scans, allTopics)) several.push(entry)
+  return several
+}
+
+async function* entriesOf(
+  store: Store,
+  scans: SharedScans,
+  name: string,
+): AsyncGenerator<CursorEntry> {
+  const { cursors } = store.keyspaces
+  for await (const [key, value] of scans.entries(within(cursors.topicPrefix(name)))) {
+    const { topic: topics, name: consumer } = cursors.names(key)
+    yield { topics, selection: topicsOfCursor(topics), consumer, key, value }
   }
 }
 

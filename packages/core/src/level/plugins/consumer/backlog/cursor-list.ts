@@ -20,6 +20,7 @@ import { type KeyRange, compareBytes, within } from '../../../store/keyspace.js'
 import { nameBytes } from '../../../../contract/arguments/names.js'
 import { selects } from '../../../../contract/arguments/position.js'
 import type { Store } from '../../../store/store.js'
+import { SharedCounts } from '../../../cursor/count-after.js'
 import { lagOf } from '../../../cursor/track.js'
 import { trackOf } from '../../../cursor/track-of.js'
 import type { CursorContext } from '../../../cursor/cursor-context.js'
@@ -91,7 +92,7 @@ export async function listCursors(
   const behind = new Map<CursorDescription, CountedCursor>()
   // Large events must not make a lag partial, so its count has no budget of bytes.
   const forLags: CursorContext = {
-    largeBlocks: new Map(),
+    sharedCounts: new SharedCounts(),
     ...context,
     store: withSharedBlocks(store),
   }

@@ -1,5 +1,5 @@
 import { MemoryLevel } from 'memory-level'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { FaultyLevel } from '../../../../../tests-support/faulty-level.js'
 import { EventLog } from '../../../../index.js'
 import { manualClock } from '../../../../testing.js'
@@ -44,5 +44,21 @@ it('a run returns to a topic after an append, a scheduled event or another reten
   await log.enforceRetention()
   clock.advance(2 * hourMs)
   expect(await countsAfterRun()).toEqual([0, 0, 1, 0])
+  await log.close()
+})
+
+it('the trims of a run share their reads of the cursors over several topics', async () => {
+  const { log, level } = await open(100)
+  for (let n = 0; n < 50; n++) await log.cursor({ prefix: `other-${n}/` }, 'reader').seek('end')
+  for (let n = 0; n < 100; n++) await log.setRetention(`device/${n}`, { count: 1 })
+  const iterator = vi.spyOn(level, 'iterator')
+  await log.enforceRetention()
+  const start = new TextEncoder().encode('!cursors!*:').toHex()
+  const scans = iterator.mock.calls.filter(
+    ([options]) => (options?.gte as Uint8Array | undefined)?.toHex() === start,
+  )
+  expect(scans.length).toBeGreaterThan(0)
+  expect(scans.length).toBeLessThan(30)
+  expect((await log.describe('device/99')).count).toBe(1)
   await log.close()
 })
