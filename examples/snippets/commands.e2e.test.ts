@@ -26,6 +26,7 @@ const pages = [
   'docs/3-connect/cloudevents.md',
   'docs/3-connect/durable-streams.md',
   'docs/3-connect/input.md',
+  'docs/reference/routes.md',
 ]
 /** The same for pages whose reader has a log with events. */
 const operatorPages = [
