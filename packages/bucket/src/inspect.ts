@@ -1,4 +1,10 @@
-/** Looks at a bucket without a log. These functions only read from it. */
+/**
+ * Looks at a bucket without a log. These functions only read from it.
+ *
+ * A *link* is a numbered upload under `chain/`, which has the hash of the one before. A *checkpoint* is a full copy in
+ * parts, and a *roll* is a copy of consecutive small links in one object. A *collection* is the writer's deletion of
+ * the objects that precede a checkpoint.
+ */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -86,6 +92,7 @@ export function describeBucket(
       restorableFrom: earliest === undefined ? undefined : new Date(earliest),
       lastWrite: new Date(link.time),
       isReleased: link.kind === 'released',
+      // `gap` is the last link before which writes are missing, or 0. A checkpoint has the number of its link.
       endsAtGap: link.gap > (checkpoints.at(-1) ?? 0),
       checkpoints: checkpoints.length,
       ...counts,
@@ -144,6 +151,7 @@ async function checkHistory(bucket: Bucket): Promise<void> {
       if (bytes !== undefined) decodeRoll(bucket, name, bytes)
     }
   } catch (error) {
+    // If the oldest checkpoint has changed, a collection may have deleted the object, so the check begins again.
     const isCollected =
       isGoetheError(error, 'GOETHE_CORRUPT') && (await checkpointNumbers(bucket))[0] !== numbers[0]
     if (!isCollected) throw error

@@ -69,6 +69,7 @@ export async function exportRemote(
       const { chunk, progress, logId, point } = message
       for (const damage of message.damage) onDamage?.(errorFromMessage(damage))
       if (chunk.length > 0) await output.write(chunk)
+      // Only the last message has the log's id, and its progress is the result.
       if (logId === '') {
         if (progress !== undefined) onProgress?.(progressFromMessage(progress))
       } else if (progress !== undefined)
@@ -107,6 +108,7 @@ export async function importRemote(
     for await (const { progress, logId, point, lackingTopics } of answers) {
       if (progress === undefined) continue
       const known = progressFromMessage(progress)
+      // Only the last message has the log's id, and its progress is the result.
       if (logId === '') onProgress?.(known)
       else
         result = {
@@ -152,7 +154,7 @@ export async function importRemote(
 }
 
 interface SourceState {
-  /** True while the server waits for the source. */
+  /** True while the server waits for the source. Its silence then is no timeout. */
   isAwaited: boolean
   /** The error that ended the source. */
   broken: { by: unknown } | undefined

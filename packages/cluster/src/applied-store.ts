@@ -8,8 +8,9 @@
  *                  the journal (`journal/journal-records.ts`)
  *                  'flushed': only in a store that an earlier release ran without segments; see below
  *
- * Entries are applied without a sync, because the journal has them. A database with segments keeps the
- * order of its writes even if the power fails: what it has when it opens is complete up to its note.
+ * Entries are applied without a sync, because the journal has them. Segments are the files of the write-ahead log
+ * that Goethe's own store has beside LevelDB. A database with segments keeps the order of its writes even if the
+ * power fails: what it has when it opens is complete up to its note.
  *
  * Without segments, the note of the last entry may be there although earlier data is missing: LevelDB syncs
  * only its current log file, not the one before, and reads both when it opens. So such a store has a second

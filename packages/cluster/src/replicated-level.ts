@@ -108,12 +108,12 @@ export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, 
     return this.#store.root.space
   }
 
-  /** See `Database.checkPlace`. */
+  /** Throws if the path of the local database now leads to another directory, where others may write. */
   checkPlace(): void {
     this.#store.root.checkPlace?.()
   }
 
-  /** See `Replication.confirm`. */
+  /** Resolves when everything that was acknowledged before the call is applied here; see `Replication.confirm`. */
   confirm(): Promise<void> {
     return this.#replication.confirm()
   }

@@ -2,6 +2,11 @@
  * Checks that the bucket still has every object that a restore of the latest state needs: the newest checkpoint (a full
  * copy, stored in parts), and all links (numbered uploads) after it. A check usually covers only the new links. After a
  * *suspicion*, which is any sign that objects were lost, it covers everything.
+ *
+ * A writer's *claim* is its first link, and a marker under `claims/` has its number. A *collection* deletes what
+ * precedes a checkpoint, and `collected` is that checkpoint's number. A link's `gap` is the last link before which
+ * writes are missing, so a restore needs a checkpoint from there on. `chain.fence(true)` returns the error that stops
+ * this writer, and notes that the prefix has a chain without its links.
  */
 import type { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal/support'
@@ -97,6 +102,7 @@ export class Audit {
         this.#through = number
         return
       }
+      // This rejects with GOETHE_FENCED if another writer has claimed the chain.
       await this.#chain.checkTurn()
       // Otherwise a collection may have deleted it meanwhile.
       if (base === (await this.#newestCheckpoint()) && !this.#host.needsCheckpoint())

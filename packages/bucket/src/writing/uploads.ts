@@ -2,6 +2,9 @@
  * Ships (uploads) the writes of a source, which is a directory or a cluster's journal. New batches become *links*, the
  * numbered objects of the bucket's chain. A *checkpoint* is a full copy. If the source has dropped batches that the
  * bucket lacks, the chain has a *gap*, which only a checkpoint can close.
+ *
+ * `chain.reached` has the last link that the bucket is known to have. `chain.settle` repeats an upload whose outcome
+ * is unknown. `onStored` is called once its link is in the bucket, which may be during a later `settle`.
  */
 import { GoetheError, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal/support'
@@ -53,6 +56,7 @@ export class Uploads<Position> {
     this.#source = source
     this.#position = start.position
     const { link, gap } = chain.reached!
+    // `link.gap` is the chain's last gap, and `gap` is the last one whose writes this copy has.
     this.needsCheckpoint = start.needsCheckpoint || link.gap > gap
     this.#completeAt = settings.bucket.moment()
   }
@@ -135,7 +139,10 @@ export class Uploads<Position> {
     }
   }
 
-  /** Releases the bucket for good. The source takes no more writes. */
+  /**
+   * Releases the bucket for good. The source takes no more writes. `answers` is the id of the request by which another
+   * writer has asked for the bucket.
+   */
   release(answers?: string): Promise<void> {
     return this.#lock.run(async () => {
       await this.#flush()
@@ -172,6 +179,7 @@ export class Uploads<Position> {
   /** Resolves with true if the bucket lacks no write. Sends no request. */
   isComplete(): Promise<boolean> {
     return this.#lock.run(async () => {
+      // A writer is orphaned once the prefix has a chain that lacks its links.
       if (this.needsCheckpoint || this.#chain.isOrphaned) return false
       const changes = new Changes()
       const end = await this.#source.end()
@@ -212,6 +220,7 @@ export class Uploads<Position> {
       }
       const onStored = (): void => void (this.#position = position)
       if (changes.isEmpty) {
+        // A cluster may need a link without a body, because only a link lets its members drop journal entries.
         const told = this.#source.withoutChanges?.(position, this.#chain.reached!.link)
         if (told === undefined) onStored()
         else await this.#append({ kind: 'data', time, position: told, onStored })
@@ -260,6 +269,7 @@ export class Uploads<Position> {
   async #upload(link: Link, snapshot: Snapshot<Position>): Promise<void> {
     const { bucket, objectBytes } = this.#settings
     await writeCheckpoint(bucket, this.#chain, link, snapshot, objectBytes)
+    // The weight is the cost of restoring the links since the last checkpoint.
     this.#chain.weight = Math.max(this.#chain.weight - link.weight, 0)
     this.lastCheckpoint = link.number
     this.onCheckpoint(link)
@@ -274,12 +284,14 @@ export class Uploads<Position> {
     return { reached: this.#chain.reached, needsCheckpoint: this.needsCheckpoint }
   }
 
+  /** Has the source store how far the bucket has its writes, unless that is unchanged. */
   async #advance(): Promise<void> {
     const advancedTo = JSON.stringify([this.#position, this.#chain.reached!.link.number])
     if (advancedTo !== this.#advancedTo) await this.#source.advance(this.#position, this.#shipped)
     this.#advancedTo = advancedTo
   }
 
+  /** After an outage of more than `holdMs`, the source stops keeping the batches that the bucket lacks. */
   async #afterFailure(error: unknown): Promise<unknown> {
     if (this.behind.behindMs <= this.#settings.holdMs || !isGoetheError(error)) return error
     await this.#source.release()

@@ -68,6 +68,8 @@ export async function checkRepeatedHours(
   const { timeZone, repeatedHour } = options
   if (timeZone === undefined || repeatedHour === 'earlier' || repeatedHour === 'later') return
   const parser = own.forPreview()
+  // Defined if the order of the rows decides. `turn` ends the rows so far, which tell nothing about later ones, and its
+  // argument says whether the later ones run backwards.
   const order = parser.passOrder
   for (const file of files) {
     if (await isPipe(file)) {
@@ -97,6 +99,7 @@ async function preview(
   // Without these options, the command will stop at the first bad row, so the preview may give up on a mostly bad file.
   const passesBadRows = options.skipBadRows === true || Boolean(options.skip)
   const passesLongLines = options.skipBadRows === true && parser.storesWholeRecords
+  // `passOver` tells the parser of a row that is left out, because it counts for the order in a repeated hour.
   const onBadRow = (): void => {
     badRowSurplus++
     parser.passOver()

@@ -109,6 +109,7 @@ export function appendCommand(shell: Shell): Command {
       parseCount,
     )
     .action(async (topic: string | undefined, payloads: string[], options: Options) => {
+      // Arguments, --file and --whole make one atomic append. Otherwise each line of the input is an event.
       const isWhole = payloads.length > 0 || options.file !== undefined || options.whole === true
       if (options.leftOut !== undefined && options.skip === undefined) {
         throw new Failure('--left-out needs --skip', { exitCode: exitCode.wrongUsage })
@@ -257,6 +258,7 @@ function appendTogether(
 ): Append {
   checkSinglePayloadOptions(topic, options)
   const attributes = attributesOfOptions(options)
+  // An envelope is an argument that looks like a whole event instead of its payload.
   if (attributes === undefined) for (const text of texts) refuseEnvelope(text)
   const { expect, idempotencyKey } = options
   const conditions = { expect, idempotencyKey, unless: conflictOf(options) }

@@ -156,6 +156,7 @@ export function consumeCommand(shell: Shell): Command {
       if (exec !== undefined) refuseExpandedVariable(exec)
       await withLog(shell, options, { create: false }, async (log) => {
         const cursor = { topic: checkCursorTopics(topics).name, consumer: options.consumer }
+        // This refuses a cursor that belongs to a projection or to workflows, which rely on its position.
         await checkCursorChange(log, cursor, 'move')
         await consume(shell, log, topics, options)
       })
@@ -249,6 +250,7 @@ async function consume(
       priority: options.priority,
       signal,
     })
+  // In a process group of its own, a command can be stopped together with its children.
   const isDetached = exec !== undefined && !options.tty && process.platform !== 'win32'
   const groups = isDetached ? new ProcessGroups() : undefined
   await runDeliveries(open, {

@@ -40,6 +40,7 @@ export function histogramCommand(shell: Shell): Command {
       await withLog(shell, options, { create: false }, async (log) => {
         const buckets = await log.histogram(topics, { interval, from, to, since, until, timeZone })
         const isTopic = typeof topics === 'string' && topics !== '*'
+        // `describe` rejects for an unknown topic, so that a mistyped name does not look like an empty period.
         if (buckets.length === 0 && isTopic) await log.describe(topics)
         if (isJson(options, output)) {
           for (const bucket of buckets) {

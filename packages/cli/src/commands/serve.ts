@@ -31,6 +31,7 @@ export async function serveCommand(shell: Shell): Promise<Command> {
       const read = () => readConfig(shell, server, path, typedSettings(command, settings))
       const config = await read()
       if (printConfig) return shell.output.write(server.printConfig(config))
+      // This lets the heap of V8 grow further between two garbage collections.
       collectSeldom()
       await serve(shell, server, config, read)
     })

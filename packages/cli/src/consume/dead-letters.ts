@@ -107,6 +107,7 @@ async function waitingIn(
   const letters: DeadLetter[] = []
   const replayCursor = await replayCursorOf(log, topic)
   const from = replayCursor === undefined ? undefined : { after: replayCursor.id }
+  // All letters up to `sequence` are settled, and `acknowledgedAhead` counts the settled ones after it.
   const { sequence = 0, acknowledgedAhead = 0 } = replayCursor ?? {}
   const settled = acknowledgedAhead > 0 ? await settledRanges(log, topic) : []
   let at = 0
@@ -118,6 +119,7 @@ async function waitingIn(
     letters.push({ event, origin })
     if (letters.length === limit) break
   }
+  // The ranges also cover the sequences up to the cursor, and may end before the last settled letter.
   const named = settled.reduce((sum, range) => sum + range.to - range.from + 1, 0)
   return { letters, returned: Math.max(acknowledgedAhead - Math.max(named - sequence, 0), 0) }
 }

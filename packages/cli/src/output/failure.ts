@@ -31,6 +31,7 @@ export function exitCodeOf(error: unknown): number {
   if (error instanceof CommanderError) {
     return error.exitCode === 0 ? exitCode.done : exitCode.wrongUsage
   }
+  // An ending stops a command early: the user has pressed Ctrl-C, the output has failed, or its reader has exited.
   const ending = endingOf(error)
   if (ending !== undefined) return ending.exitCode
   if (error instanceof Failure) return error.exitCode

@@ -72,7 +72,11 @@ export function bytesOf({
   return bytes
 }
 
-/** The lane of a group, as the queue uses it. `AppendLane` documents each member. */
+/**
+ * The lane of a group, as the queue uses it; `AppendLane` implements it. It is `ready` if its next group may be sent,
+ * and `listed` while the queue knows that. A `barrier` is a group in flight that the server may refuse because of one
+ * of its callers, so nothing may follow it until its response.
+ */
 export interface Lane {
   listed: boolean
   readonly ready: boolean

@@ -6,7 +6,8 @@ import type { RemoteDelivery } from './remote-delivery.js'
 
 /**
  * The deliveries of an instance that are not settled, including prefetched ones that the program
- * has not taken yet.
+ * has not taken yet. An instance is one worker of a consumer. To *settle* is to ack or nack. To *release* is to give
+ * a delivery back without using an attempt. A command is the worker's next message to the server.
  */
 export class OpenDeliveries {
   readonly #byNumber = new NumberMap<RemoteDelivery>()

@@ -20,7 +20,11 @@ interface Known {
   readonly arrivals: PhiAccrual
 }
 
-/** The other members, each with its newest known state. */
+/**
+ * The other members, each with its newest known state. *Discovery* is the list of members from outside the gossip, such
+ * as DNS. An *incarnation* is one start of a member's process. `phi` is the value of an accrual failure detector, which
+ * grows the longer a member is silent compared with its usual intervals.
+ */
 export class KnownMembers {
   readonly #options: KnownMembersOptions
   readonly #known = new Map<string, Known>()

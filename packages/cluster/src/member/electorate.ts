@@ -46,6 +46,7 @@ export class Electorate {
     const { self, members } = this.#options
     const others = members.filter((member) => member !== self.member)
     const needed = majorityOf(members.length) - 1
+    // In a recovery, an operator has made this member lead. It waits for all members, as any may have more entries.
     const isRecovery = recovery?.epoch === epoch
     const answers: Named[] = []
     const isEnough = (): boolean => !isRecovery && grantsOf(answers).length >= needed

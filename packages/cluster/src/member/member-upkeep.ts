@@ -1,4 +1,8 @@
-/** Looks after a running member: makes room on its disk, heals it, and reports what is wrong with it. */
+/**
+ * Looks after a running member: makes room on its disk, heals it, and reports what is wrong with it. To *heal* is to
+ * replace a damaged store with a copy from another member. The *replica* is the state machine of replication, and the
+ * *record* names the leader and the in-sync members.
+ */
 import type { Clock } from '@goethe/core'
 import { pause } from '@goethe/core/internal/api'
 import type { AppliedStore } from '../applied-store.js'
@@ -42,6 +46,7 @@ export class MemberUpkeep {
     this.#running = this.#run()
   }
 
+  /** True during a healing, whose copy needs the entries that the journal has now. */
   get needsEntries(): boolean {
     return this.#healer?.needsEntries === true
   }
@@ -92,6 +97,7 @@ export class MemberUpkeep {
       this.#report(failure)
       await pause(clock, checkMs, signal, 'background')
       if (signal.aborted || replica.status.role === 'halted') return
+      // `look` returns false if the member's directory has been removed or replaced.
       if (!storage.stores.pinned.look()) return
       try {
         this.#healer?.continue()
@@ -108,6 +114,7 @@ export class MemberUpkeep {
   async #makeRoom(): Promise<void> {
     const { replica, storage, shortOfRoom } = this.#options
     if (shortOfRoom?.() === undefined) return
+    // With `true`, the journal also drops the entries that the bucket lacks.
     await replica.releaseJournal(true)
     await storage.stores.current.root.freeSpace?.()
   }

@@ -8,7 +8,7 @@
  *     1  1 if the sender authenticates itself with a shared secret, else 0
  *     …  texts: the sender's member, store id, incarnation and cluster id (empty while it is
  *        unknown), and the member that the sender wants to talk to
- * 32 random bytes, new for each hello
+ *    32  random bytes, new for each hello
  */
 import type { GoetheError } from '@goethe/core'
 import { ByteReader } from '../byte-reader.js'
@@ -29,6 +29,7 @@ export interface Hello {
 
 export const nonceBytes = 32
 
+/** 'goep' as a little-endian number. */
 const magic = 0x70656f67
 const version = 1
 const purposes: readonly PeerPurpose[] = ['replica', 'gossip', 'fetch', 'forward']

@@ -64,6 +64,7 @@ async function settledIn(
   options: RequestOptions,
 ): Promise<{ lastOpen: (sequence: number) => number; areOpen: boolean }> {
   const mayAsk = maySeeCursors(topic)
+  // The cursor `replayConsumer` of a dead-letter topic has the settled letters as its `handled` ranges.
   const path = workPath({ topic, consumer: replayConsumer }, rangesMax)
   const { handled = [] } = mayAsk ? await call<ConsumerWork>(path, options) : {}
   return {
@@ -83,6 +84,7 @@ function ownership(
     const { consumer, consumerTopics: topic = origin.topic } = origin
     if (consumer !== cursor.consumer || !reads(cursor, origin.topic)) return false
     if (topic === cursor.topic) return true
+    // `loadCursor` gives null if there is no such cursor. A failed request does not count as that.
     if (!gone.has(topic))
       gone.set(
         topic,

@@ -69,7 +69,10 @@ const stepsOfCounts = Array.from({ length: 12 }, (_, power) =>
   [1, 2, 5].map((step) => step * 10 ** power),
 ).flat()
 
-/** For each distance: the label, and what the first label of a year, a month or a day says below. */
+/**
+ * For each distance: the label, and what the first label of a year, a month or a day says below. The columns are those
+ * of uPlot: distance, label, additions for a new year, month, day, hour, minute and second, and 1 to append them.
+ */
 const timeLabels: UPlot.Axis.Values = [
   [year, '{YYYY}', null, null, null, null, null, null, 1],
   [28 * day, '{MMM}', '\n{YYYY}', null, null, null, null, null, 1],

@@ -84,6 +84,7 @@ async function lastIdAt(
 async function* eventsOf(path: string, signal: AbortSignal): AsyncGenerator<StoredEvent[]> {
   const response = await request(path, { signal, accept: 'application/x-ndjson' })
   const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader()
+  // The empty batch tells the caller that the stream is open, which clears an earlier problem.
   yield []
   let rest = ''
   for (;;) {

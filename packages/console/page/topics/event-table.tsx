@@ -20,6 +20,7 @@ interface EventTableProps {
 
 /** Events in rows; each opens to show all of it. */
 export function EventTable({ events, caption, topic, marked }: EventTableProps): JSX.Element {
+  // `timeText` reads the chosen time zone, so the table must render again when that changes.
   zone.use()
   const [open, setOpen] = useState<string>()
   const previews = useMemo(() => previewsOf(events), [events])
@@ -85,6 +86,7 @@ export function EventTable({ events, caption, topic, marked }: EventTableProps):
   )
 }
 
+/** Shows when the event has arrived, if its own time differs from that. */
 function Receipt({ event }: { event: StoredEvent }): JSX.Element | null {
   const received = receiptOf(event)
   if (received === undefined) return null

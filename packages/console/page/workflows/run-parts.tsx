@@ -46,7 +46,10 @@ export function StateBadge({ state }: { state: State }): JSX.Element {
   return <span class={`badge state ${tones[state]}`}>{capitalized(state)}</span>
 }
 
-/** `standstill` says why no worker goes on. A run without a worker must not appear as 'Running'. */
+/**
+ * `standstill` says why no worker goes on. A run without a worker must not appear as 'Running'. A run is 'held' while
+ * no worker can go on with it, and `isOwing` if it is stopped with undos left.
+ */
 export function shownStateOf(run: RunStatus, standstill: Standstill | undefined): State {
   if (run.heldBecause !== undefined) return 'held'
   if (run.isOwing) return 'owes undos'

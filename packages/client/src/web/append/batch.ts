@@ -65,6 +65,7 @@ export class Batch {
   /** Gives each caller its part of the receipts. */
   resolve(receipts: readonly ReceiptJson[]): void {
     for (const { parts, resolve } of this.calls) {
+      // True if the caller has named a producer or keys. It then gets the log's own `count` and `repeated`.
       const isNamed = parts.some(isRepeatable)
       const own = parts.map((part) => {
         const { entry, before } = this.#offsets.get(part)!

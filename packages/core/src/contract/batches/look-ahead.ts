@@ -8,6 +8,10 @@
  *
  * A real outage must not pay for that. So a failed probe uses no attempt, and a postponement has no delay, which
  * would outlast the outage and let `idle()` resolve.
+ *
+ * The `CallPacer` counts the handler's failed calls in a row, and sets the pauses. `outageCalls` of them look like an
+ * outage. `mayReorder` is false for a worker with a single attempt, whose program may rely on the order of its events.
+ * `mayPostpone` is false if it may have a rate limit, against which a postponed event would count twice.
  */
 import { type BatchItem, giveBack } from './batch-item.js'
 import type { BatchSettings } from './batch-settings.js'

@@ -120,6 +120,7 @@ export class WorkerChecks {
     )
   }
 
+  /** A consumer of a list of topics skips the dead letters whose originals are in that list, so this warns of that. */
   #checkList(sources: Map<string, CheckedTopics>): void {
     this.#letterSources = undefined
     const topics = topicsOfCursor(this.#topics)
@@ -163,6 +164,7 @@ export class WorkerChecks {
     const untrimmed = new Set<string>()
     let [count, bytes] = [0, 0]
     for await (const event of events) {
+      // A trim or a redaction may have removed the tag, so either ends the search without a warning.
       if (event.sequence === 1) untrimmed.add(event.topic)
       if (!untrimmed.has(event.topic) || event.redacted || orderKeysOf(event, tag).length > 0)
         return

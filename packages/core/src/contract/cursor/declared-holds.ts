@@ -2,6 +2,8 @@
  * `log.consumer` and `log.cursor` return at once, but their option `hold` must protect events although nobody reads yet.
  * So the log stores the hold in the background, and its calls that depend on holds wait for that. `hold: 'bounded'` is
  * stored only with the first worker or the first write.
+ *
+ * A `StarCheck` refuses a topic name in which the program has used '*' as a wildcard. A hold is set only after it.
  */
 import type { ConsumerOptions } from '../api/consumer-api.js'
 import type { ReadTopics } from '../api/read-api.js'

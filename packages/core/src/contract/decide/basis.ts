@@ -8,7 +8,15 @@
  * so if a new read finds the same head, no trim has taken an event of the state.
  *
  * The state's *place* records how far it has read, with its head and its version. The *own topic* is the one to which
- * the decision appends.
+ * the decision appends. In a place, `lastId` is the state's last event, `ownId` its last one in the own topic, and
+ * `throughId` the id up to which nothing is left to read. The `Tally` has the state and its place.
+ *
+ * A call begins with `load`, or with `resume` if it has a cache or a snapshot. `catchUp` adds newer events, and
+ * `confirm` compares the state with the leader's log. If events of the state may be gone, they fold all again.
+ *
+ * The *feed* is how an embedded log reports removals, and its *mark* is a moment in that feed. A *sample* serves to
+ * check that the cached state of a definition is safe to reuse. `eachEvent` resolves to true if its read was *short*
+ * enough to hold at once.
  */
 import type { AppendOptions } from '../api/append-api.js'
 import type { DecidedWrite, FoldLog, FoldOptions, FoldResult } from '../api/decision-api.js'
@@ -179,6 +187,7 @@ export class Basis<State> {
     let isWhole = this.#isWhole(reader, isShort)
     if (!isWhole) [isWhole] = await Promise.all([this.#hasHead(reader), asking])
     else if (asking !== undefined) await asking
+    // The read above counts as the first attempt.
     if (!isWhole) await this.#foldAll(2)
   }
 
@@ -334,6 +343,8 @@ export class Basis<State> {
       await eachEvent(this.#readNewer(consistency), tally)
       if (consistency === 'linearizable') this.#noteCurrent()
       const now = before && (await this.#version(before))
+      // 'trim' means that topics may have lost their first events, 'any' that there may also be redactions, and
+      // 'history' that the log is another one. A missing version gives 'any'.
       const change = changeBetween(before, now)
       // A redaction during the call leaves a state that serves this call, but no later one.
       place.version = change === 'any' ? undefined : now

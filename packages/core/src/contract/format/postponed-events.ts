@@ -120,6 +120,7 @@ export class PostponedEvents {
   toRecord(now: bigint, nowMs: number): PostponedRecord | undefined {
     if (this.#ranges.length === 0) return undefined
     const { storedAt, rows } = this.#list.toRecord(now, nowMs)
+    // A long list reuses the rows of an earlier moment, so that a commit converts only the changed ones.
     if (this.#list.isLong) return { storedAt, ranges: rows }
     const ranges: PostponedRow[] = []
     for (const { from, to, delayMs } of rows) {

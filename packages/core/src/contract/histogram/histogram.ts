@@ -40,6 +40,7 @@ export function checkHistogram(
   indexIntervalMs: number,
 ): HistogramRange & { selector: CheckedSelector } {
   const intervalNs = idAt(indexIntervalMs)
+  // This is later than any event.
   const end = roundUp(2n ** 63n, intervalNs)
   return {
     selector: checkSelector(topics),
@@ -64,6 +65,7 @@ export async function countByIntervals(
     Math.max(firstMs, Math.ceil(range.bucketStart(ms) / stepMs) * stepMs)
   const wholeEnd = (ms: number): number =>
     Math.min(endMs, Math.floor(range.bucketEnd(ms) / stepMs) * stepMs)
+  // Only the buckets of a time zone, whose `calendar` is 'zone', can end within an interval of the index.
   const isCut = (ms: number): boolean =>
     ms < firstMs || ms >= (range.calendar === 'zone' ? wholeEnd(ms) : endMs)
   // Each cut interval is a bucket of its own, so the index tells which of them have events.

@@ -1,4 +1,7 @@
-/** Counts the events of several topics after an id, without reading all of them. */
+/**
+ * Counts the events of several topics after an id, without reading all of them. A *block* is a stored value with
+ * consecutive events of one topic, and its key ends with its last id. A *commit* names the blocks of one write.
+ */
 import type { CheckedSelector, CheckedTopics } from '../../contract/arguments/position.js'
 import type { DamagedRange } from '../../contract/errors.js'
 import type { Block } from '../../contract/format/block.js'

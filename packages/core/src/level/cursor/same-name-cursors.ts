@@ -42,6 +42,7 @@ export class SameNameCursors {
   /** The cursor with exactly these topics, if it has a position. */
   async one(topics: string, consumer: string): Promise<SameNameCursor | undefined> {
     const record = await this.#record(topics, consumer)
+    // A record with a `report` stands for a projection, and for no cursor.
     if (record === undefined || hasNoPosition(record) || record.report !== undefined)
       return undefined
     return { topics: checkCursorTopics(topics), record }
@@ -78,6 +79,7 @@ export class SameNameCursors {
   }
 
   async #severalTopics(selector: CheckedTopics, consumer: string): Promise<string[]> {
+    // The names of all cursors over several topics begin like that of the empty prefix.
     this.#several ??= await this.#scan(nameOfPrefix(''))
     const names = this.#several.get(consumer) ?? []
     return names.filter((name) => shareTopic(checkCursorTopics(name).selector, selector))

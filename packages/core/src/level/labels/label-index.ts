@@ -53,6 +53,7 @@ export class LabelIndex {
 
   /** Reads what is stored, if there can be labels. Writes may arrive meanwhile. */
   async load(hasLabels: boolean): Promise<void> {
+    // The sections ('s') come first, so that the labels of commits ('c') that they cover are left out.
     for (const kind of hasLabels ? ['s', 'c'] : []) {
       const range = within(this.#labels.key(kind))
       for await (const [key, value] of this.#store.scan(range)) this.#take(key, value)

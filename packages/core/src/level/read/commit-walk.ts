@@ -6,6 +6,10 @@
  *
  * A method that gives up returns false or undefined, and the caller then scans. A result of null means that there is
  * certainly no such entry or block.
+ *
+ * No event of a commit is above its entry's key. The last argument of `blockAt` and `commitAt` makes them search
+ * backwards. The index of releases up to 0.13 knows no commits (`hasCommits`), so the walk guesses their keys from the
+ * blocks.
  */
 import type { Block } from '../../contract/format/block.js'
 import type { CommitNames } from '../format/commit-names.js'
@@ -127,6 +131,7 @@ export class CommitWalk {
     const found =
       this.#first?.lastId === lastId ? this.#first : this.#index.blockAt(undefined, lastId, false)
     if (found?.lastId !== lastId || found.isMerged) return undefined
+    // A count of 0 means that the index does not know the block's events.
     if (found.count > 1 || (found.count === 0 && found.length > smallBlockBytes)) return null
     const block = readBlock(this.#store, topic, found)
     if (block?.count !== 1) return block && null

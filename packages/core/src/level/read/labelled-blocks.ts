@@ -120,6 +120,7 @@ async function commitsOf(
   )
 }
 
+/** With `hasUnknownIds`, both the commit and the block are damaged, so that block may have had the event. */
 function nameOf(
   id: bigint,
   blocks: readonly CommitBlock[],

@@ -76,6 +76,7 @@ export class DisorderedTopics {
     const { times } = this.#store.keyspaces
     const changes = this.#changes
     const topics: string[] = []
+    // The key of a topic's last id is 't' and its name.
     const scan = this.#store.scan(times.rangeOf(`t${prefix}`), { keysOnly: true, limit })
     for await (const [key] of scan) topics.push(topicOfLastIdKey(times, key))
     // A long list would take much memory, and would slow each write down.

@@ -4,6 +4,8 @@
  *
  * This class makes packs in the background, of the small blocks that merges have left. A pack never changes: the batch
  * that removes or replaces one of its blocks deletes it, and the store erases it like any other large value.
+ * That batch also stores a `repack:` entry, by which a later step packs the stretch again. `rewrites.run` keeps these
+ * steps apart from those that change blocks.
  */
 import type { Committer } from '../../append/committer.js'
 import { type IdSpan, encodePack } from '../../format/pack.js'
@@ -98,6 +100,7 @@ export class Packs {
 
   get #mayPack(): boolean {
     const { store, format } = this.#context
+    // A store without `compress` gets no packs. `refusal` tells why the log must not turn the feature on.
     if (this.#packing.isClosed || store.root.compress === undefined) return false
     return (this.#hasNewBlocks || format.has('packs')) && format.refusal('packs') === undefined
   }

@@ -1,4 +1,10 @@
-/** Finds the events that a trim must keep, because a consumer has yet to handle them. */
+/**
+ * Finds the events that a trim must keep, because a consumer has yet to handle them.
+ *
+ * A cursor stores only hashes of the tags in its queries. So a search uses the `wider` query without tags, and compares
+ * the hashes of each event that it finds. The cursor `replayConsumer` of a dead-letter topic has the *notes* of which
+ * letters went back to their consumers.
+ */
 import type { ReadTopics } from '../../../contract/api/read-api.js'
 import {
   allTopics,
@@ -200,6 +206,7 @@ export async function firstReplayHold(
   const bytes = await store.get(cursors.nameKey(topic, replayConsumer))
   if (bytes === undefined) return undefined
   const notes = decoded(() => decodeCursor(topic, bytes))
+  // The notes are released once somebody has deleted their cursor. They hold no trim until the next replay.
   if (!(notes instanceof Error) && areReleased(replayConsumer, notes)) return undefined
   const state = await states.load(topic)
   const isOfTopic = (replays: { topic: string }): boolean => replays.topic === topic
@@ -212,6 +219,7 @@ export async function firstReplayHold(
     if (cursor === undefined || cursor instanceof Error) continue
     const { firstId = 0n, ahead } = cursor.record.replays?.find(isOfTopic) ?? {}
     const spans = ahead?.spans ?? []
+    // The spans are consecutive ranges of the letters' sequences. One with `attempts` is not settled.
     const open = spans.findIndex(
       ({ to, attempts }) => attempts !== undefined && to > state.trimmed.sequence,
     )

@@ -129,7 +129,7 @@ export class ProjectionReports {
     return entries
   }
 
-  /** See `EventLog.reportProjection`. */
+  /** Stores a projection's report, or removes it for null. A heartbeat only tells memory that its instance lives. */
   async store(
     topics: ReadTopics,
     name: string,
@@ -267,6 +267,7 @@ export class ProjectionReports {
     const removals = hasSlot ? [] : await this.#admit(checked, key, topics)
     const { version, lastId = before?.report.lastId ?? 0n, state } = checked
     const now = clock.now()
+    // During a rolling update, an older version must not overwrite the recent report of a newer one.
     const isLower = before !== undefined && version < before.report.version
     if (isLower && now - before.updatedAt < BigInt(lowerVersionMs) * 1_000_000n) return []
     const error = checked.error ? await this.#storedError(checked.error, now) : before?.report.error

@@ -43,6 +43,8 @@ export async function fillGaps(
     })
     features.add('attributes')
   }
+  // It tries the most exact ids first: within the lost blocks, then anywhere in each gap, and at last also before the
+  // first id that the record of a topic has.
   const blocks =
     (await assignIds(order, narrowed)) ??
     (await assignIds(order, gaps)) ??

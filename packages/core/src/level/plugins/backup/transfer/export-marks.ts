@@ -1,6 +1,9 @@
 /**
  * Makes the placeholders ("marks" in this code) for damaged events in an export, one for each sequence. A mark gets the id
  * of its event where the commit tells it. Otherwise it gets the highest free id that the block may have had.
+ *
+ * A *block* is a stored value with events of one topic, and a *commit* lists the blocks of one write by their *names*:
+ * topic and last id. A *merged* block was made of small ones, so its ids have gaps, and its name may list them.
  */
 import type { EventAttributes } from '../../../../contract/api/event-attributes.js'
 import { LogEvent } from '../../../../contract/api/log-event.js'

@@ -59,6 +59,7 @@ export async function* checkBlocks(
   let walk: TopicWalk | undefined
   let damage: Damage | undefined
   for await (const entry of reads.walk(events, phase)) {
+    // Between the entries, the walk yields steps for the caller of `verify`.
     if (!Array.isArray(entry)) {
       yield entry
       continue
@@ -108,6 +109,7 @@ function* problemsOf(walk: TopicWalk, block: Block, id: bigint): Generator<strin
   if (block.lastId !== id) yield `The block ends with event ${block.lastId}`
   const expected = walk.lastSequence + 1
   const begins = block.firstSequence
+  // A trim may leave its events in the topic's first block, which then begins before the expected sequence.
   const partlyTrimmed =
     begins <= expected && block.lastSequence >= expected - 1 && walk.lastId === 0n
   if (walk.lastSequence >= 0 && begins !== expected && !partlyTrimmed) {

@@ -2,6 +2,10 @@
  * Counts the events that wait for a worker of a consumer, and lists the oldest. The count reads only the gaps between
  * the acknowledged and the delayed events, so a long series of those costs nothing. A redacted event is a removed job,
  * and does not count.
+ *
+ * The record of a cursor over one topic has its progress as ranges of sequences. Over several topics, and for replayed
+ * dead letters, it has `ahead`: consecutive *spans* after its position, which have `attempts` unless they are settled.
+ * The `ReadBudget` bounds the events that one call reads, and a count is partial once that is spent.
  */
 import type { CursorDescription } from '../../../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../../../contract/api/log-event.js'
@@ -142,8 +146,10 @@ async function topicEvents(
   running: ReadonlySet<bigint>,
 ): Promise<Source> {
   const { context } = budget
+  // `getsAll` is true if the cursor gets each unredacted event of one topic, so that sequences can count them.
   const { queries, getsAll, gets } = cursorFilterOf(selector, record)
   const waits = (event: LogEvent): boolean => !running.has(event.id) && gets(event)
+  // Without a running worker, the search can use only the `wider` form of a stored query, which has no tags.
   const match = queries && (live?.query ?? anyOf(queries.map(({ wider }) => wider)))
   if (selector.type !== 'topic') {
     const { id, ahead } = record

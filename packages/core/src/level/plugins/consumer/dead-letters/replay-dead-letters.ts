@@ -4,6 +4,10 @@
  * Only that consumer gets the event again. Appended to its topic once more, it would be a second
  * event for everybody else who reads the topic. A cursor in the dead-letter topic notes which dead
  * letters went back, in the same atomic write, so that none goes back twice.
+ *
+ * That cursor is named `replayConsumer`. To *settle* a letter is to retry or to discard it. A letter's *owner* is the
+ * cursor that gave it up, or after a change of topics the one that has *inherited* the progress under that name. A
+ * server passes `within`, the topics whose consumers its caller may change.
  */
 import type { DeadLetterAction, ReplayResult } from '../../../../contract/api/dead-letter-api.js'
 import type { LogEvent } from '../../../../contract/api/log-event.js'
@@ -200,6 +204,7 @@ async function giveBack(
     ...new Map(retried.map(({ consumer }) => [nameOf(consumer), consumer])).values(),
   ]
   const fresh: DeadLetter[] = []
+  // Running consumers hear of their letters twice: when the records get them, and when that write is stored.
   const tell = (isStored: boolean): void => {
     for (const consumer of consumers) {
       const itsLetters = fresh.filter((letter) => nameOf(letter.consumer) === nameOf(consumer))

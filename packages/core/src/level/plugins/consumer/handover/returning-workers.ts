@@ -1,6 +1,11 @@
 /**
  * Workers in other processes outlive the log, and their handlers go on. So the cursor of an ordered consumer stores
  * how many there are. The next group delivers nothing until they have returned and named their busy keys.
+ *
+ * A *group* is the log's object for all workers of one consumer, and an *instance* is one of these workers. *Busy keys*
+ * are the values of `orderBy` or `limitEach` for which a worker still runs handlers. An instance `namesKeys` if it has
+ * `orderBy`, or a concurrency in `limitEach`. It `isRemote` if it comes through a connection, and `outlivesLog` unless
+ * that connection leads back into the log's own process.
  */
 import type { Clock } from '../../../../contract/clock.js'
 import { workerReturnMs } from '../../../../contract/limits.js'

@@ -3,6 +3,13 @@
  * One change stores many acknowledgements: those that arrive during a commit go with the next one.
  * If somebody else moves the cursor, this object ends and the group takes over the cursor again
  * with a new one.
+ *
+ * A *group* is the log's object for all workers of one consumer, which are its *instances*. A *task* is an event that
+ * the consumer has to handle, and it is *settled* once it is acknowledged or given up. `#wanted` has the workers'
+ * queries. `#earlyStarts` knows the jobs that may begin before their attempts are stored.
+ *
+ * A write is 'synced', 'lazy' (it has no acks and skips its fsync), or 'deferred' (it has acks, for which a later write
+ * is synced). `cursors.importEnd` is defined while an import runs, during which no cursor may change.
  */
 import { AckSyncs, type WriteKind } from './ack-syncs.js'
 import { EarlyStarts } from './early-starts.js'
@@ -269,7 +276,7 @@ export class GroupCursor {
     this.#stopTimer ??= this.#context.clock.setTimer(store, passedStoreMs, 'background')
   }
 
-  /** True for an event that the consumer has inherited as finished; see also `WantedEvents.isSurplus`. */
+  /** True for an event that the consumer has inherited as finished, or that it has read although no query wants it. */
   isSurplus(event: LogEvent): boolean {
     return this.#isInherited?.(event) === true || this.#wanted.isSurplus(event)
   }
@@ -350,6 +357,7 @@ export class GroupCursor {
       const stored = await cursors.change(name, this.#consumer, change, {
         parts,
         isLazy: () => kind !== 'synced',
+        // After a deferred write, the history must count this one as a change even if the record stays the same.
         confirmsLazy: () => followsDeferred,
       })
       this.#earlyStarts.noteStored(stored.uncountedTo, this.#context.elapsedMs())

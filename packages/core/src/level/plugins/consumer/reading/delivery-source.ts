@@ -1,6 +1,11 @@
 /**
  * Reads the events of a group, and gives it the next one to deliver; `waiting-jobs.ts` decides which that is. If it must
  * first read an event or take over the cursor, it has none until it calls `ready`.
+ *
+ * A *group* is the log's object for all workers of one consumer. A *task* names an event that it has to handle, and a
+ * *job* is a task with its next attempt. An event goes from the live reader into `#upcoming`, and from there into
+ * `jobs`. A job that waits may lack its event, which is then read again. It `isSuspect` if a crash may have ended its
+ * previous attempt. `jobs.hasValues` is true while `limitEach` applies, and a *lane* keeps the order of `orderBy`.
  */
 import type { EventReference } from '../../../../contract/api/cursor-api.js'
 import type { EventReader } from '../../../../contract/api/read-api.js'
@@ -52,7 +57,10 @@ interface DeliverySourceEvents {
   caughtUp(): void
   failure(error: unknown): void
   full(inFlight: number, retries: number): void
-  /** See `CrashBackoff.resume`. */
+  /**
+   * Takes an event that an earlier group has delivered, and delays it if that group's process has crashed. Returns true
+   * if a crash may have ended its previous attempt.
+   */
   resume(cursor: GroupCursor, task: Task): boolean
 }
 
@@ -158,6 +166,7 @@ export class DeliverySource {
       this.settle(cursor, next.task)
       next = this.next(cursor)
     }
+    // `countsUnread` is true while the stored record counts events that were not read again yet.
     if (this.jobs.hasDue || this.#preparing || cursor.progress.countsUnread) return false
     return !(await this.#context.hasAfter(this.#topics.selector, this.#readId, this.#match))
   }
@@ -304,6 +313,7 @@ export class DeliverySource {
       if (this.#looksAhead(cursor)) this.#readOn(cursor)
       this.#on.ready()
     }
+    // A gap in the sequences comes from a trim or from damage, and damage must not be skipped.
     const checkFirst = (event: LogEvent): Promise<void> | undefined =>
       getsAll && event.sequence > this.#readSequence + 1 ? this.#assertNoDamage(event) : undefined
     const upcoming = new UpcomingEvents(reader, onArrival, this.#on.failure, checkFirst)
@@ -336,6 +346,7 @@ export class DeliverySource {
       if (event === undefined) return
       this.#readId = event.id
       this.#readSequence = event.sequence
+      // It passes over the dead letters of its own topics, and events that are inherited as finished or not wanted.
       if (isCopyWithin(this.#topics.selector, event) || cursor.isSurplus(event)) cursor.pass(event)
       else this.#add(cursor, event)
     }

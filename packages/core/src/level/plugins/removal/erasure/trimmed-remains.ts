@@ -1,6 +1,10 @@
 /**
  * Erases what trims have left: deleted blocks in the files, and trimmed events in a block that stays. No
  * query finds these events any more, so a redaction erases all of them.
+ *
+ * It writes each topic's first block again without its trimmed events. Then it stores their ids as a pending *erasure*,
+ * by which the store later removes the old bytes from its files. `unerased` remembers the trims since the last such
+ * pass, until `forget` is called on what `take` has returned.
  */
 import { isGoetheError } from '../../../../contract/errors.js'
 import { decodeTopicRecord } from '../../../../contract/format/topic-record.js'

@@ -67,6 +67,7 @@ export async function expireLetters(
   const { throughId, isWaiting } = await findExpiredLetters(context, topic, expiry)
   if (isWaiting) expiry.onWaiting(topic)
   if (throughId > 0n) {
+    // With `true`, the open letters among them count as lost for their consumers.
     const result = await trimTopic(context, topic, throughId, expiry.effect, true)
     if (result.count > 0) expiry.onTrim(topic, result)
     if (result.heldBy !== undefined) expiry.onWaiting(topic)
@@ -119,6 +120,7 @@ export async function findExpiredLetters(
       const isFollowed = willFollow === true || source.isFollowed
       if (record?.retention && !isFollowed) break
       const id = BigInt(origin?.id ?? 0)
+      // The original's topic is gone, or was deleted and created again since.
       const isDeleted = source.createdId === undefined || id < source.createdId
       const originalId = origin && !isDeleted ? originalIdOf(event, origin) : event.id
       if (origin && source.firstId !== undefined && source.firstId <= originalId) break

@@ -63,6 +63,7 @@ export async function planTrim(
   const { store, lists, intervalNs } = context
   const { topic } = state
   const isInOrder = lists.orderOf({ type: 'topic', topic }) === 'ordered'
+  // Events that are out of order, whose id does not tell their time, also have entries that the step must update.
   const times = isInOrder ? undefined : new TrimmedTimes(topic, state.trimmed.id + 1n, intervalNs)
   const { trimmed, isLast, rest } = await readBlocks(
     context,
