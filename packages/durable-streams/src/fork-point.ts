@@ -1,4 +1,8 @@
-/** Finds out which events a fork inherits from its source. */
+/**
+ * Finds out which events a fork inherits from its source. A *fork* is a stream that begins with the messages of another
+ * one. So a stream consists of *ranges*: those that it has inherited from other topics, and then its own topic. A range
+ * has the events after `after`, up to and including `through`.
+ */
 import type { LogEvent } from '@goethe/core'
 import { literally } from '@goethe/core/internal/read'
 import type { StreamLog } from './stream-log.js'

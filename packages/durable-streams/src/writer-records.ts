@@ -70,6 +70,7 @@ export async function compactWriterRecords(
   const moved = [...latest]
     .filter(([, event]) => event.sequence < before && belongsTo(stream, event))
     .map(([tag, { payload }]) => ({ payload, tags: [tag] }))
+  // A compaction that must copy more than half of the records would save too little.
   if (moved.length * 2 > count) return
   for (let at = 0; at < moved.length; at += movedPerAppend) {
     const events = moved.slice(at, at + movedPerAppend)

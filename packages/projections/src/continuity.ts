@@ -2,6 +2,10 @@
  * Checks that the log continues where a read model ends, so that the projection skips no event without notice. Two
  * things can break that. The log may have been restored or replaced, so that it has another history than the applied
  * events. Or a trim, retention or a deletion may have left a gap before the next event.
+ *
+ * `Progress` is the stored position: `lastId` and `last` name the last applied event. `since` is where the topics ended
+ * when the version began, and it needs no event that was trimmed by then. With `beganWhole`, no event that was trimmed
+ * by then came after one that was left, so each gap is a new one.
  */
 import { GoetheError, type LogEvent } from '@goethe/core'
 import type { LogHistory } from './log-history.js'
@@ -142,6 +146,7 @@ export class Continuity {
       return undefined
     const sinceId = beganWhole === true && lastId > 0n ? lastId : BigInt(since ?? 0)
     // Without a query, a hold lets no event go that is not applied, so a trim means that somebody has released it.
+    // `excusesTrims` is true if the hold is older than the trims since the last check.
     const allowsTrims = skipTrimmed || (match !== undefined && this.#context.hold?.excusesTrims)
     const [status, trimmed] = await Promise.all([
       this.checkLog(progress),

@@ -1,7 +1,7 @@
 /**
  * What an instance does when newer code must apply the events: it watches the version that queries read. The
  * instances share only the stored state, so a state that stands still beside a waiting event is the sign that
- * nobody runs that code.
+ * nobody runs that code. In the stored `Versions`, `current` is the one that queries read.
  */
 import { type BasicLogApi, GoetheError } from '@goethe/core'
 import { pause } from '@goethe/core/internal/api'
@@ -124,6 +124,7 @@ export class Standby<Transaction> {
           "return to this code, set 'rollBackAfterMs', or give it a higher 'version'",
       )
     }
+    // If this version has no read model any more, it would start empty, and needs all events.
     if (model.isNew(versions)) await continuity.checkRebuild(versions.current)
     if (!(await model.rollBack(versions, history))) return 'moving'
     const notice = new GoetheError('GOETHE_FENCED', `${stall}, so version ${version} takes over`)

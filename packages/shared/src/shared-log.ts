@@ -42,6 +42,7 @@ export interface ForwardingLog extends Omit<EventLogApi, 'close' | typeof Symbol
 /** Passes each call to the log itself if this process owns it, and otherwise to a client of the owner. */
 // oxlint-disable-next-line typescript/no-unsafe-declaration-merging -- the static block defines the merged methods
 export class ForwardingLog implements SharedLog {
+  /** This process's part in the sharing: it owns the directory, or finds the process that does. */
   readonly #participant: Participant
   /** What this process has asked for. */
   readonly #options: SharedLogOptions
@@ -56,6 +57,7 @@ export class ForwardingLog implements SharedLog {
     for (const name of Object.getOwnPropertyNames(EventLog.prototype)) {
       const { value: method } = Object.getOwnPropertyDescriptor(EventLog.prototype, name)!
       if (notForwarded.has(name) || typeof method !== 'function') continue
+      // `decide` must not keep using states that an erasure has made wrong, so `erasing` drops them when the call ends.
       const erases = name === 'redact' || name === 'deleteTopic'
       const value = function (this: ForwardingLog, ...args: unknown[]): unknown {
         let result = this.#forward(name, args)

@@ -137,6 +137,7 @@ export class BatchAppender {
   }
 
   async #append(rows: readonly BatchRow[]): Promise<Receipt[]> {
+    // These rows make their entry expect a sequence, so that a concurrent import of the same stream causes a conflict.
     const expecting = expectingRowsOf(rows).filter(
       ({ event }) => !this.#sharesTopics || event.time === undefined,
     )

@@ -71,6 +71,7 @@ export function recordParser(format: RecordFormat): RecordParser {
     keyFields?.some((field) => field === timeField) ||
     (timeFields?.every((field) => keyFields?.includes(field)) ?? false)
   const eventKeyOf = (json: JsonObject, record: InputRecord, eventTopic: string): string => {
+    // When summer time ends, one local time has two passes. A key with that time must tell the later one apart.
     const hour = times.repeatedHour
     const key = keyOf(json, keyFields!, record, hasTimeInKey && hour?.lastPass === 'later')
     hour?.checkKey(eventTopic, key, record.place)

@@ -69,6 +69,7 @@ export async function layoutOf(
   const table = comment.length > 0 ? withoutComments(source, comment, { isTable: true }) : source
   if (namedColumn === undefined || (columns ?? skipLines) !== undefined)
     return detectedLayoutOf(table, name, options)
+  // The preamble is the text above the header, which is found by the column that an option names.
   const { start, all, preamble } = await readPreamble(table, name, namedColumn, options)
   const { delimiter, bytesBefore } = namedDelimiterOf(String(start), options)
   const skipped = String(start.subarray(bytesBefore, preamble?.bytes ?? 0))

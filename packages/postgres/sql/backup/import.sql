@@ -18,6 +18,11 @@
 --
 -- The one row of `imports` has the `stage`: 'checking' while a refusal would still leave a complete
 -- log, then 'copying', and 'complete'. Its `owner` names the call that may take the next step.
+--
+-- A span is a stretch of the log's history. It is open while its `incarnation` names the running
+-- database, and only then may changes go into it. A point names one state in that history. Readers
+-- see the events up to the highest row of `marks`, and no id up to it is given out again. A pending
+-- event has committed, but has no id yet.
 
 create function goethe.is_importing() returns boolean language plpgsql stable as $$
 begin
@@ -75,6 +80,7 @@ declare
   last_id bigint;
 begin
   perform goethe.lock_cursors();
+  -- This is the lock of `lock_log`, without the rest of its work.
   perform pg_advisory_xact_lock('goethe.log'::regclass::oid::int, 0);
   -- Only pending events need `lock_log`, which would fail after an interrupted import.
   if goethe.has_pending() then perform goethe.lock_log(); end if;
@@ -228,7 +234,7 @@ begin
   end loop;
   delete from goethe.imported_topics
   where true;
-  -- See `set_retention`.
+  -- The first tick of the retention's clock needs an earlier time to compare with.
   update goethe.retention_clock
   set version = version + 1, ticked_at = goethe.now(request)
   where ticked_at is null;

@@ -3,6 +3,10 @@
 -- deliveries.sql has the states of its jobs. A delivery without a `lease` waits for a retry if it
 -- has a `due_at`, which is in the time of the cursor. The event of a replay is a dead letter, whose
 -- metadata names the original event as { letter }.
+--
+-- A cursor has read up to `read_sequence`, and the events up to there without a delivery are
+-- finished. `settled_ahead` gives the dead letters that are retried or discarded beyond that, for
+-- the cursor that notes those. `with fixed plans` is a macro for planner settings; see log.sql.
 
 -- The first ranges of finished sequences of a cursor of one topic.
 create function goethe.handled_ranges(c goethe.cursors, count_max int) returns jsonb

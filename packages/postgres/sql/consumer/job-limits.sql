@@ -16,6 +16,11 @@
 -- of the limit, and `limit_workers` has a row for each of its workers, with the events that it has
 -- `wanted`. `now` is the real time in nanoseconds. Offers and the starts of a rate go by the time
 -- of the limit.
+--
+-- `f` has a cursor's floors: the lowest values at which searches of its indexes need to begin
+-- (floors.sql). A key is one value of `limitEach`, which is set if `limit_by` is, and a lane keeps
+-- the order of `orderBy`. `later` adds milliseconds to a time in nanoseconds. `last_mark` is the
+-- last id that readers see, and `note_change` wakes the processes that wait.
 
 -- The time of a limit. Like that of a cursor, it never goes back.
 create function goethe.limit_time(l goethe.limits, now bigint) returns bigint

@@ -3,6 +3,11 @@
 -- It serves the usual case: each of the next keys has room, no retry, and a new event that exists,
 -- matches and fits into the take. It must lease the same events in the same order, and leave the
 -- keys in the same order. src/consumer/short-ways.int.test.ts compares the two.
+--
+-- A key is one value of `limitEach`, with a row in `limited_keys`. It is open while it has a free
+-- slot and no rate delays it. In a round, each open key leases one job, in the order of `turn`. The
+-- `take` is what the call has leased so far. `f` has the cursor's floors, at which searches of its
+-- indexes begin. `news_of` and `retries_of` give a key's ready deliveries of either kind.
 
 -- Gives the open keys after the turn `passed` their turns. If the case is not usual, it changes
 -- nothing, and `is_usual` is false. If it sees all open keys, it does as many whole rounds at once

@@ -90,7 +90,8 @@ begin
   commit;
   set transaction isolation level read committed;
   perform goethe.commit_durably();
-  -- admission.sql and restores.sql have these two checks.
+  -- `admit` refuses a process that is too old for the schema (admission.sql). No span of history is
+  -- open after a restart or a restore, and the tables are then checked (restores.sql).
   perform goethe.admit(request);
   if not goethe.is_span_open() then perform goethe.review_tables(); end if;
   if this_call is not null then
@@ -117,11 +118,13 @@ end $$;
 -- any disk.
 create function goethe.describe_log(request jsonb) returns jsonb language plpgsql as $$
 begin
+  -- Somebody has loaded the dump of another log over the first rows of this one.
   if goethe.has_foreign_data() then
     raise 'The log has the events of a dump, but not its id and its history, because the '
       'tables were not empty'
       using errcode = 'GT023';
   end if;
+  -- This gives ids to the events that have committed without one.
   perform goethe.place_on_opening(request);
   return (
     select jsonb_build_object(

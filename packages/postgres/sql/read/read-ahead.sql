@@ -9,7 +9,10 @@
 -- A search with such ids must find what it finds without them. src/read/search.int.test.ts compares
 -- readers and consumers of a prefix with a plain filter.
 --
--- A `reach` is the last id that a scan has covered, in the direction of the search.
+-- A `reach` is the last id that a scan has covered, in the direction of the search. The mark is
+-- the last id that readers see. An item is the search for one item of a query, and an entry is a
+-- row of an index. `topics_worth` tells how many topics cost as much as so many entries.
+-- `with fixed plans` is a macro for planner settings; see log.sql.
 
 -- How far all items get with `bound` entries of their best indexes; null if they get to the end.
 create function goethe.common_reach(

@@ -12,6 +12,11 @@
 -- `next_step` in trim.sql bounds a step. A pending event has committed, but has no id yet; see
 -- pending.sql. Each row of `producers` has `at >= 0`, and that condition only chooses the index by
 -- time.
+--
+-- An event prevents a scheduled event whose `unless` it matches. That condition could not find the
+-- event later, so each step drops such scheduled events: `search_prevented` finds them before the
+-- log's lock, and `drop_prevented` removes them under it. The table `waiting` has the scheduled
+-- events. `with fixed plans` is a macro for planner settings; see log.sql.
 
 -- Whether the log has anything of a topic: events, a retention, or scheduled events.
 create function goethe.can_delete(of_topic text) returns boolean language plpgsql stable as $$
@@ -45,6 +50,7 @@ end $$;
 -- lock.
 create function goethe.drop_topic(of_topic text, now bigint) returns void language plpgsql as $$
 begin
+  -- Dead letters that follow the topic's retention get a mark, because that retention goes now.
   perform goethe.mark_following_letters(of_topic, of_topic || '/dead-letters');
   delete from goethe.topics
   where topic = of_topic;

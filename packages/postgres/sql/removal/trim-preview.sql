@@ -1,5 +1,9 @@
 -- Finds where a trim would end, and changes nothing. It takes the steps of trim.sql on a copy of
 -- the topic's row.
+--
+-- A row's `trimmed_…` columns describe the last removed event. `topic_bytes` is the sum of the
+-- payloads of a topic up to an event. `topic_has_times` is true if a topic has events whose id does
+-- not tell their time. `with fixed plans` is a macro for planner settings; see log.sql.
 
 -- The row of a topic after a trim through an id. Only a limit of bytes needs `trimmed_bytes`.
 create function goethe.as_trimmed(inout t goethe.topics, through bigint, counts_bytes boolean)
@@ -96,12 +100,15 @@ begin
   from goethe.topics
   where topic = request->>'topic';
   if not found then return null; end if;
+  -- Dead letters that get the limits of their source follow it, and expire with their originals.
+  -- `orphan_mark` is the retention that says so.
   if goethe.would_follow(t.topic, request->'retention') then
     t.retention := goethe.orphan_mark();
     request := request - '{retention, dueTime, keyBoundId}'::text[] || jsonb_build_object(
       'lettersOf', goethe.source_of_name(t.topic), 'letterBytes', request->'retention'->'bytes');
   end if;
   if jsonb_exists(request, 'lettersOf') then
+    -- 2147483647 is the largest int, so the number of letters has no bound.
     wanted := goethe.as_trimmed(
       t, goethe.last_expired_letter(t, request, 2147483647, (request->>'plannedId')::bigint),
       false);
@@ -113,6 +120,7 @@ begin
       'throughId', '0',
       'retention', jsonb_build_object('bytes', request->'retention'->'bytes')))).trimmed_id;
   end if;
+  -- Holds and young idempotency keys may end the trim earlier.
   allowed := goethe.allowed_end(t, request, wanted.trimmed_id, bytes_id, '{}', goethe.now(request));
   if jsonb_exists(request, 'dueTime') then
     wanted := goethe.after_steps(

@@ -5,7 +5,9 @@
 -- { openedLog }, the id of the log that it has opened. With { checksLog }, a change is refused if
 -- the schema has another log now.
 --
--- `oldest_version` in the table `log` is the oldest version that may still use the schema.
+-- `oldest_version` in the table `log` is the oldest version that may still use the schema. `marks`
+-- tells up to which id readers see events, and `spans` has the log's history, in which a restart or
+-- a restore begins a new span.
 
 -- A request without { knows } counts as one of version 1, so it is refused.
 create function goethe.knows_enough(request jsonb, oldest_version int) returns boolean

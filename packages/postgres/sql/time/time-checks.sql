@@ -1,7 +1,13 @@
 -- Checks the two structures that the log derives from its events out of order: the time lists
 -- (time-lists.sql) and the corrections of the histograms (time-totals.sql). Each check computes
 -- from the events what a page of rows should hold, and reports the differences. The requests and
--- responses are those of verify.sql.
+-- responses are those of verify.sql: { after, limit } asks for a page, and { count, after,
+-- problems } describes it. A problem is [topic, key, message].
+--
+-- An event is out of order if its id does not tell its time. It counts -1 in the totals of the
+-- minute of its id, and +1 in that of its time. It has an entry in the lists of the log ('log '),
+-- of its topic, of its type and of each tag. A row of `time_entries` has its last entry in `at` and
+-- `id`, and the others in `earlier_ats` and `earlier_ids`.
 
 -- The totals that the events of a topic give for a minute.
 create function goethe.true_totals(of_topic text, of_minute int, out count bigint, out bytes bigint)

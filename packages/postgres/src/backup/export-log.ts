@@ -56,7 +56,7 @@ interface TopicRow {
   readonly heldId: string | null
 }
 
-/** See `EventLogApi.exportTo`. */
+/** Implements `EventLogApi.exportTo`. It closes the sink after a success, and aborts it after a failure. */
 export async function exportLog(
   context: LogContext,
   sink: ByteSink,
@@ -118,6 +118,7 @@ class Exporter {
     for await (const row of this.#rows('producers')) await this.#record(exportedProducer(row))
     for await (const row of this.#rows('waiting')) await this.#record(exportedScheduled(row))
     await this.#snapshot.end()
+    // The mark is the last id that readers see, and the events up to it are durable.
     if (lastId > BigInt(start.mark)) await this.#makeDurable(point)
     await writer.end(lastId)
     return { logId, events: writer.events, bytes: writer.bytes, lastId, point }

@@ -98,6 +98,7 @@ export class RetentionClock {
         upgradedAt: reading.upgradedAt ?? now,
       })
       // If this tick has lost the race, the winner's tick has seen the same clock.
+      // The row is stored only if its `version` is unchanged. A forced run tries again until it wins.
       if (isStored || !isForced) {
         this.#tickedAtMs = askedAtMs
         if (!isStored || !isDue) return undefined

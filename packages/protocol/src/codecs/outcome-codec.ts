@@ -12,6 +12,7 @@ import {
   varintFieldSize,
 } from '../fields/message-writer.js'
 
+/** The protobuf tags: the number of a field times 8, plus its wire type. */
 const fields = {
   response: { receipt: 0x0a },
   results: 0x0a,
@@ -127,6 +128,7 @@ export function decodeReceipt(bytes: Uint8Array): Receipt {
   return receipt
 }
 
+/** The id takes 9 bytes with its tag, the durability 2, and `repeated` 2 if it is true. */
 function receiptSize(receipt: StreamedReceipt, topicBytes: number): number {
   let also = 0
   for (const other of receipt.also ?? []) also += bytesFieldSize(receiptSize(other, 0))

@@ -3,6 +3,7 @@
  * log's own lists, and the ranges do not overlap. They are read one after the other, in the order
  * of the log's lists, until a page is full. Entries between the ranges are never read.
  * The cursors over several topics are one more range, which the log filters.
+ * Its option `among` names the topics within which such a cursor must read, so `[]` leaves them all out.
  */
 import type { CursorDescription, OwnCursorsOptions, TopicsOptions } from '@goethe/core'
 import { checkCursors, checkTopics, nameOfPrefix } from '@goethe/core/internal/arguments'

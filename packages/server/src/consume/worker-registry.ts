@@ -30,7 +30,7 @@ export function workersOf(context: ServerContext): WorkerRegistry {
 /**
  * The workers of one server, over gRPC and HTTP. It decides who may continue with a worker, and while there are
  * workers, it watches for outages and for the loss of the server's *role* as the one writer of the log. Core's
- * `level/consumer/handover/handover.ts` describes a whole failover.
+ * `handover.ts` describes a whole failover.
  */
 export class WorkerRegistry {
   readonly clock: Clock
@@ -79,6 +79,7 @@ export class WorkerRegistry {
       await this.role.tryToConfirm()
       const refusal = this.refusal()
       if (refusal !== undefined) throw refusal
+      // After a stall, such as a late timer or a slow confirmation, the role is in doubt until the next confirmation.
       if (this.role.hasStalled()) await this.role.confirm()
     } finally {
       this.stopWatchIfEmpty()

@@ -39,6 +39,7 @@ export async function beginCursor(
   { from, ifUnused }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
   const position = positionFromMessage(from)
+  // This only stores the start of a cursor that nobody has used, and does not take the cursor over.
   if (ifUnused && position !== undefined) {
     await cursor.saveStart?.(position)
     return create(messages.OpenCursorResponseSchema)
@@ -60,6 +61,7 @@ export async function getCursor(
   const cursor = log.cursor(topic, consumer)
   const matching = match.length === 0 ? undefined : { match: queryFromMessage(match) }
   if (consistencyFromMessage(consistency) === 'linearizable') await log.confirm()
+  // `missedTo` is the last unhandled event that a trim has removed, or 0n.
   if (onlyMissed) {
     const missedTo = await log.cursor(topic, consumer, matching).missedTo()
     return create(messages.GetCursorResponseSchema, { missedTo })

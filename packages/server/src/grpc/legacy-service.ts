@@ -89,6 +89,7 @@ async function consume(
       const id = idOf(cursor.currentEvent?.id)
       if (names === undefined || consumption === undefined) {
         names = { topic, consumer }
+        // With `legacySharing`, streams share the events as workers of a consumer. Otherwise each takes its cursor.
         consumption = legacySharing
           ? new LegacyWorker(call, names, id)
           : new LegacyConsumption(log, names, id, signal)

@@ -5,6 +5,10 @@
  * Two loops run side by side. One reads the program's commands into a `StreamLedger`. The other runs *steps*: each is
  * one call to the database, which stores the gathered acks and other actions, and leases new events. Between steps, it
  * waits in `worker.rest` until there is new work.
+ *
+ * The *program* is the client's worker. It sends *commands*, whose *credit* says how many deliveries it can take, and
+ * gets *reports*. Deliveries are numbered, and `ledger.begunTo` is the last one that it has begun. The ledger `isDue`
+ * if it has something for a step.
  */
 import { randomUUID } from 'node:crypto'
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
@@ -119,6 +123,7 @@ class StoredStream {
   async run(worker: RemoteWorker | undefined): Promise<void> {
     if (worker !== undefined) {
       await this.#serve(worker)
+      // A program without `tellsEnd` does not announce that it leaves, so a clean end of its stream counts as that.
       const hasLeft =
         this.#leavesAt !== undefined || (!this.#stream.open.tellsEnd && this.#failure === undefined)
       if (hasLeft) await worker.leave(Math.min(this.#leavesAt ?? Infinity, this.#ledger.begunTo))
@@ -191,6 +196,7 @@ class StoredStream {
   #awaitReturn(worker: RemoteWorker): void {
     const { isAvailable } = this.#stream
     const giveUp = (): void => {
+      // With `true`, the last attempts stay until they time out, because the absent program may still finish them.
       if (isAvailable()) worker.leave(this.#ledger.begunTo, true).catch(() => undefined)
     }
     if (isAvailable()) setSilenceTimer(this.#clock, giveUp, workerReturnMs, 'background')

@@ -46,13 +46,16 @@ export class StoreHandle {
     if (flags.createIfMissing)
       await mkdir(location, { recursive: true, mode: privateDirectoryMode })
     checkPath?.()
+    // With `isLocked`, the caller has locked the directory. `checkPath` throws if its path leads elsewhere by now.
     if (isLocked !== true) this.#unlock = lockLevel(this.#owner)
     let directory: PinnedDirectory | undefined
     try {
       directory = new PinnedDirectory(location)
       checkPath?.()
+      // Without the addon for file locks, the store has an empty LevelDB lock the directory for it.
       this.#borrowedLock = await borrowLock(directory)
       const parts = (this.parts = await openStore(directory, this.settings, flags))
+      // If the directory is replaced, the store refuses all further reads and writes.
       directory.watch((error) => void parts.writer.distrust(error))
       return parts
     } catch (error) {

@@ -1,6 +1,9 @@
 /**
  * The compaction of the event index. It merges runs, which are its sorted files, because a search reads a page of each.
  * A merge also drops the postings of removed blocks.
+ *
+ * A *posting* is one entry of the index. A run never changes, so a later run has a *removal* for each block that is
+ * gone. Both are a fixed number of 32-bit words in a `Uint32Array`.
  */
 import {
   comparePostings,

@@ -16,12 +16,14 @@ import { TableBuffer } from './table-buffer.js'
 /** The files that count. */
 export interface LevelFiles {
   readonly manifest: string
+  /** The number of the oldest write-ahead log that the tables do not cover yet. */
   readonly firstLog: number
   readonly logs: readonly NumberedFile[]
   /** The newest first. */
   readonly tables: readonly (ListedTable & { readonly path: string })[]
   /** True if a table is newer than `firstLog`, and the MANIFEST does not name it. */
   readonly hasUnlisted: boolean
+  /** The keys whose versions a compaction has split between two tables; see `split-keys.ts`. */
   readonly splits: readonly SplitKey[]
 }
 
@@ -41,6 +43,7 @@ export async function checkLevelFiles(directory: string): Promise<void> {
 export async function checkTables({ tables }: LevelFiles): Promise<void> {
   const buffer = new TableBuffer()
   for (const table of tables) {
+    // With `true`, the check corrects single flipped bits in the file.
     const [message] = await checkTable(table.path, table, true, buffer)
     if (message !== undefined) throw damageError(message)
   }

@@ -1,4 +1,8 @@
-/** Reads the operations of the groups in a segment, without their large values. */
+/**
+ * Reads the operations of the groups in a segment, without their large values. A *segment* is a file of the store's
+ * write-ahead log. A *group* is one batch in it: a header, the operations, and then the large values. The segment's
+ * `salt` goes into the checksum of each header.
+ */
 import { crc32 } from 'node:zlib'
 import { isGoetheError } from '@goethe/core'
 import { nextTurn } from '@goethe/core/internal/support'

@@ -3,6 +3,11 @@
  * because retention removes the oldest events. From others, the rest is copied to the current segment, but
  * only while too much space is unused; see `unusedMax`. The emptiest go first, a few at a time, so that
  * freeing space needs little of it.
+ *
+ * A *segment* is a file of the write-ahead log, in which large values stay. It has `end` bytes, of which `live` are in
+ * use. A freed one is `detached` while its file is still there. A *checkpoint* has LevelDB write its tables, so that a
+ * recovery needs no earlier segment. The `journal` of a cluster's member and the `backlog` of writes that a bucket
+ * lacks both keep segments from being freed.
  */
 import { assert } from '@goethe/core/internal/basics'
 import { freeBytesIn } from '../system/files.js'
@@ -57,6 +62,7 @@ export class Reclaim {
     const isFull = freeBytes < Math.max(2 * segmentBytes, reservesMin * reserveBytes)
     const isDue = (): boolean =>
       backlog.isOverdue(segments.current?.number ?? 0, isFull || occasion === 'short')
+    // A backlog that has waited too long, or fills the disk, gets a last chance to move on. Then it lapses.
     if (isDue() && !backlog.isOwned) await backlog.catchUp()
     if (isDue() && backlog.lapse()) await forget()
     if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
@@ -123,6 +129,7 @@ export class Reclaim {
       .filter((segment) => {
         if (this.#kept.has(segment)) return segment.live < this.#kept.get(segment)!
         const limit = surplus > 0 ? shareMax : restMax
+        // A segment `mayBeTorn` if an erasure in it was interrupted.
         if (shareOf(segment) > limit && !segment.isDamaged && !segment.mayBeTorn) return false
         surplus -= segment.end - segment.live
         return true
@@ -150,6 +157,8 @@ export class Reclaim {
     const { values, writer, splitKeys, backlog } = this.#parts
     const isMoved = await writer.exclusively(async () => {
       const used = await usedAmong(this.#parts, candidates)
+      // A fault of LevelDB may bring back the old version of a key that is split between two tables. `mend` writes such
+      // keys again, and the move is then repeated.
       if (await splitKeys.arePending()) return undefined
       const puts = (await values.read(used)).flatMap((value, at) => {
         const { key, checksum } = used[at]!
@@ -157,6 +166,7 @@ export class Reclaim {
           ? []
           : ({ type: 'put', key, value, checksum, replaces: true } as const)
       })
+      // `copyMark` tells the upload to a bucket that this group only repeats values.
       if (puts.length > 0) await writer.writeExclusive(backlog.next ? [copyMark, ...puts] : puts)
       return puts.length === used.length
     })

@@ -7,6 +7,10 @@
  * begins with the tables of LevelDB, and applies the groups behind `flushed` again. So LevelDB must never
  * write a table with a group that is not durable in the segments. It writes one when its buffer is full,
  * so the store syncs and flushes before that happens (`flush`).
+ *
+ * A *segment* is a file of that log, and a *group* is one numbered batch in it. The *watermark* is a small file that
+ * tells how far the segments must reach, so that a lost end is noticed. `spares.retry` repeats a call that has found no
+ * free file descriptor. `loop.needsTurn` is true when synchronous work has kept the event loop waiting for too long.
  */
 import { GoetheError } from '@goethe/core'
 import { assert } from '@goethe/core/internal/basics'
@@ -177,6 +181,7 @@ export class Writer {
     const segment = segments.current
     if (this.#isWriting || !this.#hasWritten || this.#failure !== undefined) return false
     if (segment === undefined || segment.end >= segmentBytes || this.#level.isFull) return false
+    // A sync of this segment alone is enough only if the segments before it are synced.
     if (bytesOf(operations) >= smallBytes || (sync && !segments.isSyncedBefore)) return false
     if (this.#options.loop.needsTurn()) return false
     const start = this.#startIn(segment)

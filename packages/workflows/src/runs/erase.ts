@@ -1,7 +1,8 @@
 /**
  * Implements `erase`: it redacts the runs that are about a tag. A redaction alone would miss the result of a step that
  * is still running, so an erasure ends its runs first. An id can serve several runs, one after another, and their tag
- * `use:` tells them apart.
+ * `use:` tells them apart. The journal's events have `run:ID`, `about:TAG` for a tag that the run is about, and
+ * `wait:TAG` for one that it waits for.
  */
 import { GoetheError } from '@goethe/core'
 import { checkLabel } from '@goethe/core/internal/arguments'

@@ -25,6 +25,7 @@ import { type Warnings, warnCaller } from '../call/answer-warning.js'
 import { type ConsumerParams, cursorPath, tags } from './cursor-path.js'
 
 export function cursorMoveRoutes(app: FastifyInstance, context: ServerContext): void {
+  // It finds the warning for a move to a position that the log has not reached yet.
   const starts = new FutureStarts(context.clock)
   const warnOfMove = async (
     reply: FastifyReply,
@@ -59,6 +60,7 @@ export function cursorMoveRoutes(app: FastifyInstance, context: ServerContext): 
       const cursor = logOf(request).cursor(topic, consumer, { hold, match, skipTrimmed })
       const position =
         from === undefined ? undefined : parseCursorStart('from', from, context.clock.now())
+      // This only stores the start of a cursor that nobody has used, and does not take the cursor over.
       if (request.query.ifUnused && position !== undefined) {
         await cursor.saveStart?.(position)
         return sendJson(reply, toJson({ topic, consumer }))

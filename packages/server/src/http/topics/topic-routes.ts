@@ -185,6 +185,10 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
   )
 }
 
+/**
+ * `removal` and `deletion` make a route refuse options that it would otherwise ignore, because the caller would lose
+ * more events than it meant to. Their text is the advice in that refusal.
+ */
 function removalRoutes(app: FastifyInstance, context: ServerContext): void {
   app.put<{ Params: TopicParams; Body: RetentionBody }>(
     '/topics/:topic/retention',
@@ -429,9 +433,11 @@ async function trimOptionsOf(
   { clock }: ServerContext,
 ): Promise<TrimOptions> {
   const text = sentTrimPosition(before)
+  // An age counts from the time that the log trusts, so that a clock that has jumped ahead removes no young events.
   const now = isAgeText(text) ? await removalNow(logOf(request), clock.now()) : clock.now()
   const first = parseTrimPosition('before', text, now)
   const isTime = typeof first === 'bigint' && isTimePosition(text)
+  // As text, a time cannot be taken for an id. With `true`, it stands for its whole millisecond.
   return { before: isTime ? textOfTime(first, true) : first }
 }
 
