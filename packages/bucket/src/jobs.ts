@@ -3,6 +3,7 @@ import { type Clock, type GoetheError, isGoetheError } from '@goethe/core'
 import { bucketError } from './objects/bucket-error.js'
 
 const retryMsMax = 30_000
+/** An *outage* is a failure with one of these codes: the bucket is away, or refuses this log for now. */
 const outageCodes = [
   'GOETHE_UNAVAILABLE',
   'GOETHE_UNAUTHENTICATED',

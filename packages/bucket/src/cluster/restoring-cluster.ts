@@ -35,7 +35,7 @@ export class RestoringCluster implements Target {
     this.#gatherBytes = Math.min(objectBytes, entryBytesMax)
   }
 
-  /** Resolves with undefined if no restore is in progress. */
+  /** Resolves with undefined if no restore is in progress. `reached` is the last link that the store has in full. */
   async mark(): Promise<{ reached?: Reached } | undefined> {
     const value = await this.#journal.get(markKey)
     return value && (JSON.parse(Buffer.from(value).toString()) as { reached?: Reached })
@@ -54,6 +54,7 @@ export class RestoringCluster implements Target {
   async apply(operations: readonly Operation[], reached: Reached): Promise<void> {
     await this.#add(
       operations.map((one) => {
+        // `replaces` tells the store that a key may have a large value already, as after an interrupted attempt.
         const name = textOfKey(one.key)
         return { ...one, replaces: writtenOncePrefixes.some((prefix) => name.startsWith(prefix)) }
       }),
@@ -62,6 +63,7 @@ export class RestoringCluster implements Target {
     if (!this.#isGathering) await this.#write()
   }
 
+  /** Makes the store equal to a checkpoint, which is a full copy of the log. The mark names no link until the end. */
   async replace(
     parts: AsyncIterable<readonly Operation[]>,
     reached: Reached | undefined,
@@ -70,6 +72,7 @@ export class RestoringCluster implements Target {
     await this.#write()
     const snapshot = await snapshotOfLog(this.#journal)
     try {
+      // The erasures between two checkpoints are unknown, so the log must erase all old bytes.
       if (await hasEntries(snapshot.entries())) await this.#add([fullErasure()])
       for await (const some of differences(snapshot.entries(), parts)) await this.#add(some)
     } finally {
@@ -92,11 +95,13 @@ export class RestoringCluster implements Target {
 
   async #add(operations: readonly JournalOperation[]): Promise<void> {
     for (const operation of operations) {
+      // Each store ends a pending erasure itself, once its own files are clean. The cluster's own keys stay, too.
       if (isErasureEnd(operation) || !isOfLog(operation.key)) continue
       const bytes =
         2 * operation.key.length + (operation.type === 'put' ? operation.value.length : 0)
       if (this.#bytes > 0 && this.#bytes + bytes > this.#gatherBytes) await this.#write()
       const name = textOfKey(operation.key)
+      // The format entry lists the log's features. Those that belong to one directory must not reach the members.
       const isFormat = name === formatKey && operation.type === 'put'
       this.#gathered.set(
         name,

@@ -4,6 +4,10 @@
  *
  * A *gap* is a range of writes that no link has, so that only a checkpoint can supply them. It has the number of the
  * link after it. A *roll* is a copy of many small links in one object. A *collection* deletes old objects.
+ *
+ * Only a link of the kind 'data' has changes. The others are messages of the writer, such as the 'claim' with which it
+ * begins. Each link has the hash of the one before it, and the random name of its `chain`, so a reader notices
+ * another history.
  */
 import { type GoetheError, isGoetheError } from '@goethe/core'
 import { type Operation, decodeChanges } from '../format/changes.js'
@@ -62,6 +66,7 @@ export interface ReaderOptions {
 
 /** Fewer links are not worth a look for rolls. */
 const rolledLinksMin = 32
+/** The most links that `follow` requests at a time. */
 const windowMax = 16
 
 export class ChainReader {
@@ -135,6 +140,7 @@ export class ChainReader {
         if (checkpoint !== undefined) await this.#loadCheckpoint(checkpoint)
         else if (this.reached === undefined) await this.#beginWithNothing()
         await walk()
+        // A damaged checkpoint has shown that the chain goes on, so the copy must not pass for complete.
         if (this.#next <= last) throw damage
         const gap = this.#openGap
         checkpoint = gap === undefined ? undefined : await getCheckpoint(this.#bucket, gap)
@@ -148,6 +154,7 @@ export class ChainReader {
         if (checkpoint !== undefined) tried.add(checkpoint.link.number)
         if (this.reached !== undefined) first = Math.max(first, this.#openGap ?? this.#next)
         checkpoint = await this.#bestCheckpoint(first, tried)
+        // If no checkpoint is left, an empty copy still tries the chain from its first link, once.
         if (checkpoint === undefined && !(hadCheckpoint && this.reached === undefined))
           throw this.#withAdvice(damage)
       }
@@ -224,6 +231,7 @@ export class ChainReader {
     const last = Math.max(0, ...sizes.keys())
     for (let number = this.#next; number <= last; number++) {
       const first = number
+      // The name of a roll has the numbers of its first and its last link. `numberIn(name, 1)` is the last.
       const roll = rolls.find(({ name }) => numberIn(name) <= first && first < numberIn(name, 1))
       if (roll === undefined) {
         yield { bytes: sizes.get(first) ?? 0, run: async () => [await this.#link(first)] }

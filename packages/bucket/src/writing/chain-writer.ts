@@ -1,6 +1,10 @@
 /**
  * Adds links, which are numbered uploads, to the bucket's chain, one at a time. Each is a conditional write that fails
  * if its number is taken. That is how a writer learns that another one has replaced it.
+ *
+ * A writer begins with a link of the kind 'claim', and ends with 'released'. Only 'data' links have changes. A
+ * *checkpoint* is a full copy of the log as of one link, and a *collection* deletes the objects before a checkpoint.
+ * A *gap* is a range of writes that no link has, so that only a checkpoint can supply them.
  */
 import { randomUUID } from 'node:crypto'
 import type { GoetheError } from '@goethe/core'
@@ -20,6 +24,10 @@ import type { Bucket } from '../objects/bucket.js'
 import type { Reached } from '../reading/chain-reader.js'
 import { bucketError } from '../objects/bucket-error.js'
 
+/**
+ * A link before it has a number. `position` tells how far the chain has the writes of its source. `answers` is the id
+ * of another process's request to become the writer.
+ */
 export interface Draft extends Pick<LinkHeader, 'kind' | 'position' | 'answers'> {
   /** Default: now. */
   readonly time?: number
@@ -32,6 +40,7 @@ export interface Draft extends Pick<LinkHeader, 'kind' | 'position' | 'answers'>
 
 /** A request costs a restore about as much time as these bytes. */
 const linkWeight = 4096
+/** A larger link goes into no roll. */
 const rolledBytesMax = 16 * 1024
 const requestMsMax = 20_000
 
@@ -39,11 +48,16 @@ export class ChainWriter {
   readonly token: string
   reached: Reached | undefined
   logId: string | undefined
-  /** `LinkHeader` explains these five. */
+  // Each link carries these five in its header.
+  /** The cost of restoring the links since the last checkpoint: their bytes, and `linkWeight` for each. */
   weight: number
+  /** The links so far have all writes that were acknowledged before this time. */
   since: number
+  /** The number of the checkpoint before which a collection has deleted the objects. */
   collected: number
+  /** How many writers in a row have ended before their checkpoint or collection did. */
   unfinished: number
+  /** True if the log acknowledges a write only when the chain has it. */
   acknowledges = false
   /** The link with which this writer has begun. */
   claim: { readonly number: number; readonly bytes: Buffer } | undefined
@@ -74,6 +88,7 @@ export class ChainWriter {
     this.collected = reached?.link.collected ?? 0
     this.unfinished = reached?.link.unfinished ?? 0
     // An idle writer has advanced `since` without knowing of the writes that this one may bring.
+    // `idleSinceOf` is the value from before that: the `since` of the last link with changes.
     const last = reached?.link
     this.since = last ? Math.min(last.since ?? last.time, idleSinceOf(last)) : 0
     this.#rollLinks = rollLinks
@@ -87,6 +102,7 @@ export class ChainWriter {
       const { kind, position, answers, content, opensGap } = draft
       const last = this.reached?.link
       const now = this.#bucket.now()
+      // Times do not go back along the chain, unless the last one is further ahead than two clocks may differ.
       const earliest = last !== undefined && last.time <= now + skewMsMax ? last.time : 0
       const time = Math.max(Math.min(draft.time ?? now, now), earliest)
       const number = (last?.number ?? 0) + 1
@@ -140,11 +156,15 @@ export class ChainWriter {
         next.number <= this.reached!.link.number
       )
         continue
+      // If the other link does not follow this writer's, the chain lacks this writer's links.
       throw this.fence(next.previous !== own[at]!.hash)
     }
   }
 
-  /** Uploads a roll or a part of a checkpoint, unless this writer was replaced. See `Bucket.createCopy`. */
+  /**
+   * Uploads a roll or a part of a checkpoint, unless this writer was replaced. Its successor may have purged these
+   * events, so the bucket calls `checkTurn` before each attempt and at the end, and deletes the object if it is fenced.
+   */
   createCopy(name: string, bytes: Uint8Array): Promise<boolean> {
     const bucket = this.#bucket
     return bucket.createCopy(name, bytes, () => this.checkTurn(bucket.once(requestMsMax)))
@@ -204,6 +224,7 @@ export class ChainWriter {
     const { length } = this.#smallLinks
     if (fits && length < this.#rollLinks) return
     const last = fits ? number : number - 1
+    // A series that a large link or a checkpoint has cut short still makes a roll if it has a quarter of the length.
     if (length > 1 && length >= this.#rollLinks / 4)
       this.onRoll(names.roll(last - length + 1, last), encodeRoll(this.#smallLinks))
     this.#smallLinks = []

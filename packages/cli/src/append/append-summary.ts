@@ -67,6 +67,7 @@ export async function tellBrokenOff(
     ])
     return
   }
+  // `passed.records` are those that this command has skipped, and `passed.leftOut` the bad rows so far.
   const stored = passed.records + count
   const sum = `${plural(count, 'event')} appended; ${input} is stored up to its event ${formatCount(stored)}`
   // A pipe that the user interrupted may produce other input the next time, so nothing can continue
@@ -101,6 +102,7 @@ export async function tellBrokenOff(
 
 /** Returns the conditions with which a later command follows the appended events. */
 export function conditionsAfter({ last }: Appended, command: Command): OptionChanges {
+  // `conflictOptions` are the names of --unless-type, --unless-tag, --unless-in and --unless-after.
   const isConditional = (name: string): boolean => command.getOptionValue(name) !== undefined
   return {
     ...(last && isConditional('expect') && { expect: last.lastSequence }),

@@ -80,12 +80,15 @@ export async function runImport(
   // With keys, a second run of the import cannot double a row, so no append expects a sequence.
   const add = (event: InputEvent, place: string, sequence: number): Promise<void> | undefined =>
     appender.add(event, place, hasKeys ? undefined : sequence)
+  // The log refuses a whole batch and knows no line numbers, so this notes the rows that may be the cause.
   const refused = new RefusedRows()
+  // The events of this import, and of the one that it resumes, come after this id.
   const startId = options.resumeAfter ?? (options.resume ? 0n : await lastIdOf(log))
   // With --add, the start id is printed before the first append. After a kill, nothing else would tell this import's
   // events from the earlier ones of their topics.
   let mustPrintStartId =
     !hasKeys && options.add === true && !options.resume && options.resumeAfter === undefined
+  // The rows that --skip-bad-rows leaves out; undefined without that option.
   const leftOut = await leftOutRowsOf(shell, source, log)
   const addLater = async (event: InputEvent, place: string, planned: Planned): Promise<void> => {
     const sequence = await planned
@@ -127,6 +130,7 @@ export async function runImport(
       // The same command would stop at the same row, and the advice of the error says how to continue.
       await notes.lines([`${plural(count, 'event')} appended`])
     } else if (count > 0 || exitCodeOf(error) === exitCode.outcomeUnknown) {
+      // An *ending* is no fault of the input or the log, but a request to stop, such as Ctrl-C.
       const verb = endingOf(error) === undefined ? 'Fix the cause, then continue' : 'Continue'
       const hasPipe = (await Promise.all(source.files.map(isPipe))).includes(true)
       const canUseResume =
@@ -141,12 +145,13 @@ export async function runImport(
       ])
     } else await discardBadRows(leftOut, source)
     await notes.lines(refused.linesOn(error))
+    // An import without options has met a row that the log has.
     if (count > 0 && error instanceof RepeatedRowError) {
       const advice =
         'That command skips the rows that the log had before. To append them again, also give it --add'
       throw new InputError(error.message, { advice })
     }
-    // --add alone would double the rows that this import has stored.
+    // The log may have a row in another form. --add alone would double the rows that this import has stored.
     if (error instanceof LookalikeError && (count > 0 || options.resumeAfter !== undefined)) {
       const other = options.resume
         ? 'If such rows are new, remove all stored rows from the input, and pass --add in place of --resume'

@@ -1,4 +1,10 @@
-/** Checks that a restore of a directory of backups will give the state of the backup that is added to it. */
+/**
+ * Checks that a restore of a directory of backups will give the state of the backup that is added to it.
+ *
+ * A restore needs a *chain*: a full backup, and then those that each continue where the one before ends. The name of
+ * each file has its last id and a part of the log's id (`logStart`). Its header has the *point* of the log's history
+ * at which it was made.
+ */
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'

@@ -72,6 +72,7 @@ async function backup(
   const damage: string[] = []
   try {
     const result = await log.exportTo(target.sink, {
+      // `since` is the point of the log's history at which the last backup was made. The log refuses a foreign one.
       ...(target.since === undefined ? { after: target.after } : { since: target.since }),
       signal,
       onDamage: options.skipDamaged && (({ message }) => damage.push(message)),
@@ -79,6 +80,7 @@ async function backup(
         progress.update(events)
       },
     })
+    // The second argument tells whether the backup is whole. No file is kept if nothing is new.
     const file = await target.keep(result, damage.length === 0)
     progress.stop()
     for (const message of damage) await notes.line(`Not in the backup: ${message}`)

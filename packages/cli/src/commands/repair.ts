@@ -70,6 +70,7 @@ async function repair(shell: Shell, options: RepairCommandOptions): Promise<Repa
       onProgress: ({ entries }) => progress.update(entries),
     })
   } catch (cause) {
+    // Only a directory that is empty or absent counts as not found. `explainLock` throws every other error.
     const isMissing = isGoetheError(cause, 'GOETHE_INVALID_STORE') && cause.cause === undefined
     if (!isMissing || !(await isVacant(place.directory))) return explainLock(cause)
     throw new Failure(messageOf(cause), { exitCode: exitCode.notFound, cause })

@@ -76,6 +76,8 @@ export class AppendLane implements Lane {
   get ready(): boolean {
     const { next } = this
     if (this.barrier !== undefined) return false
+    // `waitsFor` counts the groups that must go first, because they share a topic with it or both have a time.
+    // A group `gathers` if further appends may join it.
     return next?.waitsFor === 0 && this.#inFlight < (next.gathers ? gatheredMax : conditionalMax)
   }
 
@@ -85,11 +87,13 @@ export class AppendLane implements Lane {
     return this.#queue.length === 0 ? this.barrier : this.#queue.at(this.#queue.length - 1)
   }
 
+  /** Queues the append of one caller, the `member`. `max` is the most bytes that a group may gather. */
   add(part: StreamedAppend, member: Member, bytes: number, deadline: number, max: number): void {
     const { expect, unless, producer, time, keepRecords, also, payloads, changes } = part
     const plain =
       (expect ?? unless ?? producer ?? time ?? keepRecords ?? also ?? part.idempotency) ===
         undefined && !hasOwnFields(part)
+    // `hasOwnFields` means events with their own times or keys. `changes` add or remove scheduled events.
     const gathers = plain && bytes <= max && (changes === undefined || payloads.length === 0)
     const last = this.#last
     if (
@@ -114,6 +118,7 @@ export class AppendLane implements Lane {
     const group = this.#queue.shift()!
     if (group === this.#last) this.#last = undefined
     this.#inFlight++
+    // The server may refuse one caller's scheduled event, or a payload that is larger than any it has accepted.
     if (group.size > 1 && (group.part.changes || group.largestPayloadBytes > this.#acceptedBytes))
       this.barrier = group
     group.done = this.#producers?.assign(group)

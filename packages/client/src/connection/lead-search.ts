@@ -50,6 +50,7 @@ export class LeadSearch {
     addresses: readonly string[],
   ): Promise<string | undefined> {
     const { nowMs } = this.#connection.options
+    // Another connection or a long pause means a new incident, which begins with fast rounds again.
     const isAnew = client !== this.#client || nowMs() > this.#nextAtMs + slowPauseMs
     if (isAnew && !this.#isAsking) {
       this.#client = client
@@ -66,6 +67,7 @@ export class LeadSearch {
       )
       const { address, lead } = await Promise.any(addresses.map((one) => this.#leader(one)))
       if (address === lateAddress) await asking
+      // The same leadership means that this address leads to the late server itself.
       return lead === lateLead ? undefined : address
     } catch {
       return undefined

@@ -1,4 +1,7 @@
-/** Offers a leader's committed entries and its store to the code that copies them to a bucket. */
+/**
+ * Offers a leader's committed entries and its store to the code that copies them to a bucket. The *journal* is the
+ * replicated series of writes, and an `lsn` numbers its entries. The result serves only one epoch of leadership.
+ */
 import type { LeaderJournal } from '@goethe/core/internal/level'
 import type { AbstractSnapshot } from 'abstract-level'
 import type { AppliedStore } from '../applied-store.js'
@@ -15,6 +18,7 @@ interface LeaderParts {
   readonly replica: ReplicaDriver
   readonly journal: Journal
   readonly store: AppliedStore
+  /** Tells all members that they need not keep the entries up to here for the bucket. */
   shipped(lsn: number): void
 }
 
@@ -41,6 +45,7 @@ export function leaderJournal({
     base: () => journal.epochs.base,
     epochAt: (lsn) => journal.epochs.epochAt(lsn),
     async read(afterLsn, throughLsn, bytesMax, take) {
+      // The result is undefined if the journal no longer has these entries.
       const found = await replica.readKept(afterLsn + 1, bytesMax)
       const entries = found?.filter(({ lsn }) => lsn <= throughLsn) ?? []
       for (const { operations } of entries) take(decodeOperations(operations))
@@ -67,9 +72,11 @@ export function leaderJournal({
         ? replica.propose(encodeOperations(operations))
         : Promise.reject(refusalError({ code: 'NOT_LEADER' })),
     shipped,
+    // The journal keeps the later entries as it would for a follower that catches up.
     keepAfter(lsn) {
       if (leads()) replica.input({ type: 'keep-journal', afterLsn: lsn })
     },
+    // The journal only estimates the size, and 0 must mean that nothing is left.
     bytesAfter: (lsn) => (lsn < store.applied.lsn ? Math.max(journal.bytesAfter(lsn), 1) : 0),
     async bytes() {
       const { root } = store

@@ -162,6 +162,7 @@ export class GossipDriver {
   /** Tells the transport and the replica which members there are, whenever that changes. */
   #tellPeers(): void {
     const { names, addresses } = this.#peers
+    // True if all of them were heard from, and none has ever belonged to a cluster.
     const allVirgin = this.view.allVirgin(names)
     const told = JSON.stringify([[...addresses], allVirgin])
     if (told === this.#peersTold) return
@@ -172,8 +173,8 @@ export class GossipDriver {
 
   /**
    * Tells the replica that other members hear the leader, so that it does not try to replace the
-   * leader (rule 3). Each report counts once, when it arrives: an outdated one would delay the next
-   * leader.
+   * leader (rule 3 in docs/internals/replication.md). Each report counts once, when it arrives: an
+   * outdated one would delay the next leader.
    */
   #tellLeader(): void {
     const { role, epoch, inSync } = this.#options.replica.status
@@ -182,6 +183,7 @@ export class GossipDriver {
       const word = `${generation}.${version}`
       if (this.#heardVersions.get(member) === word) return false
       this.#heardVersions.set(member, word)
+      // Only the report of an in-sync member counts.
       return inSync.some((store) => store.storeId === storeId)
     })
     if (news.length > 0) this.#options.replica.input({ type: 'leader-heard', epoch })

@@ -60,6 +60,7 @@ export function rulesOfMajority({ members }: NamedLeader): Rules {
     fewest(record) {
       const there = new Set(record.inSync.map(({ member }) => member))
       const counted = members.filter((member) => there.has(member)).length
+      // This is the size to which the in-sync set may shrink. Each store in it that does not count raises it by one.
       return Math.max(rules.fewest(record), majority + record.inSync.length - counted)
     },
   }

@@ -15,6 +15,7 @@ interface SnapshotIntakeOptions {
   readonly clock: Clock
   /** Rejects if a snapshot must not replace the store. */
   check(snapshot: AppliedStore, signal: AbortSignal): Promise<void>
+  /** Tells the replica's state machine the outcome of a transfer. It decides whether `install` follows. */
   input(input: Input): void
   /**
    * A snapshot is about to replace the store. Once this has resolved, nobody may read the old one.
@@ -88,6 +89,7 @@ export class SnapshotIntake {
       await stores.replace()
       return stores.current.root
     })
+    // This makes it durable that the journal now begins after the snapshot.
     await stores.settle()
     onReplaced(stores.current)
   }

@@ -29,10 +29,15 @@ export class Facts {
     return this.#facts.seenEpoch
   }
 
+  /**
+   * This member's attempt to lead, as long as it may still succeed. Its `token` is the version of the coordinator's
+   * record that the attempt's compare-and-set expects.
+   */
   get attempt(): DurableFacts['attempt'] {
     return this.#facts.attempt
   }
 
+  /** Only in a cluster without a coordinator, where the named leader needs a majority to grant it each epoch. */
   get granted(): DurableFacts['granted'] {
     return this.#facts.granted
   }

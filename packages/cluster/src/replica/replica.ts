@@ -7,6 +7,10 @@
  * Members replicate a *journal*, a write-ahead log whose entries have a number (`lsn`) and the *epoch* (term) of their
  * leader. A coordinator such as etcd keeps the *record*, which names the leader and the in-sync members. The *facts*
  * are what a member stores about epochs. Their `fence` is the lowest epoch whose messages it accepts.
+ *
+ * `takeover` is the part that reads the record and tries to become the leader. The leader's `membership` changes the
+ * record. The `applier` writes committed entries to the store, and `install` replaces the store with a snapshot. Each
+ * `continue` lets a part do whatever has become possible.
  */
 import { unreachable } from '@goethe/core/internal/basics'
 import { CaughtUp } from './caught-up.js'
@@ -79,6 +83,7 @@ export class Replica {
         return this.#tick(input.nowMs)
       case 'message':
         return this.#receive(input.message)
+      // These two report progress of a large message, so that neither end takes the other for silent.
       case 'peer-sends':
         if (this.#roles.follower?.isUnder(input.peer) === true) this.#roles.takeover.leaderSends()
         return
@@ -95,14 +100,17 @@ export class Replica {
         this.#roles.follower?.continue()
         return this.#roles.takeover.continue()
       case 'storage-failed':
+        // `true` says that opening the files again may help.
         return this.#roles.halt(input.reason, true)
       case 'applied':
         applier.applied(input.lsn, input.flushedLsn)
+        // A snapshot is needless once the store has applied all that it has.
         if (this.#install.continue() === 'needless') this.#roles.follower?.snapshotFailed()
         this.#roles.leader?.applied()
         return this.#roles.follower?.continue()
       case 'release-journal':
         return this.#release(input.lsn)
+      // The bucket still needs the entries after this one.
       case 'keep-journal':
         if (this.#roles.leader !== undefined) this.#roles.leader.keptAfterLsn = input.afterLsn
         return
@@ -168,6 +176,7 @@ export class Replica {
     const context = this.#context
     const passedMs = clockMs - (context.clockMs ?? clockMs)
     context.clockMs = clockMs
+    // One tick counts only so much. After a pause of the process, waiting messages then come before the timeouts.
     context.nowMs += Math.max(0, Math.min(passedMs, context.options.times.tickMsMax))
     this.#observe()
     if (this.#roles.leader !== undefined) return this.#roles.leader.tick()
@@ -220,6 +229,7 @@ export class Replica {
 
   #receiveFromLeader({ from, clusterId, epoch }: PeerMessage, body: FromLeader): void {
     const { facts, options } = this.#context
+    // A member answers no leader until it has read the record since its start.
     if (!this.#roles.takeover.informed && !options.rules.answersUninformed()) return
     if (this.#install.active) {
       if (epoch === this.#roles.follower?.epoch) this.#roles.follower.stillInstalling()
@@ -282,11 +292,13 @@ export class Replica {
     else {
       const { found } = input.result
       const { clusterId } = this.#context.facts
+      // This tells why the leader must not act on the record at all. A foreign one belongs to another cluster.
       const trouble = recordTrouble(found?.record, clusterId, leader.epoch)
       if (found === undefined || trouble !== undefined) {
         leader.membership.recordIsUnfit(trouble!, isForeign(found?.record, clusterId))
       } else if (leader.stillLeads(found.record)) leader.membership.read(found)
       else {
+        // If the record names another leader of the same epoch, this one can neither go on nor give way.
         const conflict = rivalTrouble(found.record, leader.epoch)
         if (conflict !== undefined) return this.#roles.halt(conflict, false)
         this.#roles.see(found.record.epoch, found.record.clusterId)
@@ -294,6 +306,7 @@ export class Replica {
         return
       }
     }
+    // The leader has given up the lead in the record. `release` tells the most advanced follower to take over.
     if (leader.set.record.leader === undefined) return this.#roles.release()
     leader.commit()
     leader.membership.coordinate()

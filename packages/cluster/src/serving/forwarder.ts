@@ -81,6 +81,8 @@ export class Forwarder {
     let refusal: unknown
     try {
       for (let waitedMs = 0; ; waitedMs += retryDelayMs) {
+        // A turn is the append's place in that order. It is overtaken if the leader has refused it, and then taken a
+        // later append that was on its way. `begin` returns false while the append must wait for earlier ones.
         if (turn && this.#order.isOvertaken(turn)) throw this.#leadChanges()
         if (turn === undefined || this.#order.begin(turn)) {
           const target = this.#options.target()

@@ -1,4 +1,7 @@
-/** Dispatches the frames of authenticated peers: messages, requests to carry out, and fetches. */
+/**
+ * Dispatches the frames of authenticated peers: messages, requests to carry out, and fetches. Each connection has one
+ * *purpose*: 'forward' for such requests, 'fetch' for bulk data, or a *channel* of messages, 'replica' or 'gossip'.
+ */
 import { isGoetheError } from '@goethe/core'
 import type { AcceptedConnection, AcceptedHandler } from './accepted-connection.js'
 import type { CountersByPeer } from './counters-by-peer.js'
@@ -28,6 +31,7 @@ export class Inbound implements AcceptedHandler {
    * cannot arrive after newer ones.
    */
   readonly #newest = new Map<string, AcceptedConnection>()
+  /** Decides which process may use a member's name if several claim it. */
   readonly #names: NameClaims
 
   constructor(

@@ -84,6 +84,7 @@ function Operation({
   const [isOpen, setIsOpen] = useState(false)
   const last = entries.at(-1)!
   const { kind, attempt = 1, error } = last
+  // An operation whose first entry is already its end has no known start, unless that entry tells its duration.
   const isMeasured = entries[0]!.type !== 'Done' || last.durationMs !== undefined
   const isWaiting = state === 'waiting' || state === 'retrying'
   return (

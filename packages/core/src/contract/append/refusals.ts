@@ -12,6 +12,7 @@ export function sizeRefusal(
   { topic, payloads, changes }: AppendPart,
   eventBytesMax: number,
 ): GoetheError | undefined {
+  // A part is what an append adds to one topic. Its `changes` add or remove scheduled events.
   if (changes !== undefined) {
     for (const added of changes.added) {
       const bytes = scheduledBytes(added)
@@ -33,6 +34,7 @@ export function unmetExpectation(
   lastId: bigint,
   lastSequence: number,
 ): GoetheError {
+  // The name has the ending that is reserved for the topics of dead letters.
   if (expect === 'exists' && lastSequence === 0 && isLetterTopic(topic))
     return new GoetheError('GOETHE_TOPIC_NOT_FOUND', reservedNameText(topic), {
       details: { topic },
@@ -60,7 +62,7 @@ export function deletedSince(topic: string, after: bigint): GoetheError {
   )
 }
 
-/** Creates the error for an append that an event prevents. */
+/** Creates the error for an append whose condition `unless` has found this event. */
 export function conflictWith(
   appendedTo: string,
   event: Pick<LogEvent, 'topic' | 'type'> & { readonly id?: bigint },

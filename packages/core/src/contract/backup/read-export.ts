@@ -74,6 +74,7 @@ function partOf(type: FrameType, reader: RecordReader): ExportPart {
     return { type, topic, record, heldId: reader.ended ? undefined : reader.id() }
   }
   if (type !== 'waiting') return { type, topic, name: reader.text(), bytes: reader.bytes() }
+  // The frame of a scheduled event has one text, 'topic:key'.
   const waiting = partsOfName(topic)
   return { type, topic: waiting.topic, name: waiting.key, bytes: reader.bytes() }
 }
@@ -92,6 +93,7 @@ function headerOf(reader: RecordReader): ExportPart {
 
 function commitOf(reader: RecordReader): ExportPart {
   const [id, count] = [reader.id(), reader.number()]
+  // A commit without blocks carries other data, and its id tells which: 0 for deleted topics, and 1 for a retention.
   if (id === 0n && count === 0 && !reader.ended) {
     const deletions: Deletion[] = []
     while (!reader.ended)

@@ -61,6 +61,7 @@ export async function runBatches<Event = LogEvent>(
       linked,
       (worker as Partial<ConsumerApi>).consumer,
     )
+    // Suspects are retried events that may make a call fail, so they stay out of the batches of new events.
     const suspects = new Suspects()
     const splitter = new BatchSplitter(handler, report, suspects, settings)
     return new BatchQueue(splitter, suspects, settings)
@@ -71,6 +72,7 @@ export async function runBatches<Event = LogEvent>(
     // Each call has its own timer. That of `run` would fail a whole batch, and the one that waits behind it.
     handlerTimeoutMs: Number.MAX_SAFE_INTEGER,
     onError,
+    // Through this link, the worker tells the queue its clock and timeout, and when it stops or gives up.
     [batchLinkKey]: {
       concurrency: options.concurrency ?? 1,
       start: (linked) => void (queue = queueFor(linked)),

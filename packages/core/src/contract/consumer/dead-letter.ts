@@ -40,6 +40,7 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
     topic: event.topic,
     id: String(event.id),
     sequence: event.sequence,
+    // The time is needed only if the event is out of order, because otherwise its id tells it.
     ...(carriedMs(event.attributes) !== undefined && { time: event.time.toISOString() }),
     consumer,
     attempts,

@@ -44,6 +44,7 @@ interface Erasure {
 
 export class KeptStates {
   lastErasure: Erasure = { topics: wholeLog() }
+  /** Some events of a few states. They reveal different folds that share a cache by mistake. */
   readonly samples: CacheSamples = new CacheSamples()
   /** In the order of their last use. */
   readonly #states = new Map<string, Kept>()
@@ -91,12 +92,16 @@ export class KeptStates {
     return kept && { state: copyState(kept.state as State).state, place: { ...kept.place } }
   }
 
-  /** Throws ArgumentError for a state that cannot be copied, also if it does not keep it. */
+  /**
+   * Throws ArgumentError for a state that cannot be copied, also if it does not keep it. `isRight` is false for a state
+   * that must not be kept, as when an erasure has come during its fold.
+   */
   set<State>(key: string, topics: CheckedTopics, start: Start<State>, isRight: boolean): void {
     this.delete(key)
     const { version } = start.place
     if (!this.#isEmbedded && version) this.#noteRedactions(topics, redactionsOf(version))
     const { state, bytes: stateBytes } = copyState(start.state)
+    // A character takes up to two bytes.
     const bytes = stateBytes + 2 * (key.length + (start.place.headTopics?.join().length ?? 0))
     if (!isRight || bytes > keptBytesMax) return
     const kept = { state, place: { ...start.place }, topics, bytes, sweepsLeft: Infinity }

@@ -2,6 +2,10 @@
  * Writes the attributes of a block's events; block-attributes.ts shows their format. A block may have
  * thousands of different tags, so one pass over the characters of each writes it, looks for it among
  * the earlier ones, and computes its hash for the label index.
+ *
+ * A *label* is a type or a tag. The result is a protobuf message: each distinct type, each distinct tag, the number of
+ * each event's type (`typeOf`), the count and the numbers of each event's tags (`tagsOf`), and each event's metadata.
+ * A parameter `tag`, like a constant that ends in `Tag`, is the first byte of a protobuf field, and no tag of an event.
  */
 import type { EventAttributes } from '../api/event-attributes.js'
 import { metadataTag, tagsOfTag, tagsTag, typeOfTag, typesTag } from './block-attributes.js'
@@ -69,6 +73,7 @@ function writeTags(events: readonly (EventAttributes | undefined)[], tagCount: n
   }
 }
 
+/** The length of a varint with 32 bits. */
 const numberBytesMax = 5
 const keptBytesMax = 64 * 1024
 
@@ -147,6 +152,7 @@ class Labels {
     for (let number = 0; number < this.count; number++) {
       // A hidden tag is short, so its length takes one byte.
       const at = this.#offsets[number]!
+      // Its first character tells whether a query can name it.
       if (buffer[at + 1]! >= 0x80 || isSearchedTag(buffer[at + 2]!))
         this.#hashes[kept++] = this.#hashes[number]!
     }

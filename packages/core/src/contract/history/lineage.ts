@@ -8,6 +8,10 @@
  * retentions.
  *
  * A span may have a *loss*: damage has destroyed events, and their placeholders have *guessed* ids.
+ *
+ * A span began after the id `afterId`, and `firstId` is its first event, or 0 if that is not known. A *bare* point
+ * has only an id, and the name ''. A point without `changes` stands only for the events up to its id. A loss changes
+ * the name that the points of a span have (`nameAt`), and `withoutLoss` takes that change back.
  */
 import { type Point, barePoint } from '../arguments/history-point.js'
 import type { Span } from '../format/span-record.js'
@@ -148,6 +152,7 @@ async function includesUnnamed(
   // The first thing that a log does after an upgrade may be an edit.
   if (span === undefined)
     return point.edits > 0 && (await beginsAfter(lineage, lastId)) ? false : undefined
+  // The id lies between the start of the span and its first event, so this log never had such an event.
   if (isBeforeEvents(span, lastId)) return false
   if (isLost(span, lastId)) return changes === undefined ? undefined : false
   if (name === '') return undefined

@@ -85,6 +85,7 @@ async function hasOlder(read: Read, time: bigint, afterId: bigint): Promise<bool
 async function timeSpanThrough(read: Read, lastId: bigint): Promise<(Date | undefined)[]> {
   let isOver = false
   const search = async (reverse: boolean): Promise<Date | undefined> => {
+    // No event's time is further ahead of its id than this. `expired` includes events beyond a retention's age.
     const period = { until: dateOf(lastId + aheadNsMax), reverse, expired: true }
     for await (const { id, time } of read(period)) if (isOver || id <= lastId) return time
     return undefined

@@ -59,6 +59,7 @@ export class Conflicts {
     const { unless } = part
     if (unless === undefined) return true
     if (this.#mayOutliveTopic(part)) return false
+    // These are the topics that must have no retention. If there is no such list, no topic may have been trimmed.
     if (unless.needsAll && !unlimitedTopicsOf(part.topic, unless)?.every(this.#context.isUnlimited))
       return false
     const { ages, lastId, headOf } = this.#context
@@ -78,6 +79,7 @@ export class Conflicts {
     const { index, storedId } = this.#context
     const { selector, query, after } = conflict
     let freeId = this.#searched.get(conflict)
+    // The index can search only a *direct* query, because it knows a type only together with a tag.
     if (freeId !== undefined || index === undefined || !isDirect(query!)) return freeId ?? after
     const topic = selector.type === 'topic' ? selector.topic : undefined
     freeId = surelyLacks(index, topic, query!, after) ? storedId() : after

@@ -31,7 +31,7 @@ export function unsettledRows({ attempts, postponed, ahead, replays = [] }: Curs
   return replays.reduce((sum, replay) => sum + replay.ahead.spans.length, own)
 }
 
-/** The record with empty lists. */
+/** The record with empty lists. `count` and `hash` describe the deltas that have its rows. */
 export function headOf(record: CursorRecord, count: number, hash: number): CursorRecord {
   const { postponed, ahead, replays } = record
   return {
@@ -129,6 +129,8 @@ function changeOfAttempts(before: Attempts, after: Attempts): RowChange<AttemptR
   return change
 }
 
+// A `RowKind` tells how to store and compare the rows of one list. Delays are handled apart from `isSame`: a delta
+// says by how much all have become shorter (`passedMs`), so that the passing of time changes no row.
 const bySequence = {
   writeKey: (writer: RecordWriter, sequence: number): unknown => writer.number(sequence),
   readKey: (reader: RecordReader): number => reader.number(),

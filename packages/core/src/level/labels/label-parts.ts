@@ -76,7 +76,7 @@ export function joined(all: readonly Postings[]): Postings {
 
 /**
  * Replaces the blocks of each label that a large share of all blocks has by their range: a reader
- * then reads the log from the first to the last of them.
+ * then reads the log from the first to the last of them. Such a pair of ids comes last, and has the bit `rangeMark`.
  */
 export function withoutFrequent(postings: Postings, blocks: number): Postings {
   const { hashes, ids } = postings

@@ -20,7 +20,9 @@ import type { KeptIds } from './kept-ids.js'
 export class ListIdSearch {
   readonly #store: Store
   readonly #times: StoredTimes
+  /** The lowest id that each topic still has. The lists may have entries of removed events. */
   readonly #kept: KeptIds
+  /** Names the list. Each key of a section begins with it. */
   readonly #hash: number
   readonly #search: IdSearch
   /** The ids that would be better than the one found so far. */

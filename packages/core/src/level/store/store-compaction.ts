@@ -90,7 +90,10 @@ export class StoreCompaction {
     return this.#database.erase?.(insists ? release : undefined) ?? true
   }
 
-  /** See `Database.onKeptSpace`; undefined for a store without segments. */
+  /**
+   * Calls the listener when an open iterator or snapshot keeps a segment from being deleted. Returns a function that
+   * removes the listener, or undefined for a store without segments.
+   */
   onKeptSpace(listener: () => void): (() => void) | undefined {
     return this.#database.onKeptSpace?.(listener)
   }

@@ -111,6 +111,7 @@ export class StoredTimes {
 
   /** Reads what is stored, if the log has the feature. Writes may arrive meanwhile. */
   async load(hasTimes: boolean): Promise<void> {
+    // A key begins with its kind: 's' for a section, 'c' for the note of a commit, 't' for a topic with such events.
     for (const kind of hasTimes ? ['s', 'c'] : []) {
       const range = this.#store.keyspaces.times.rangeOf(kind)
       for await (const [key, value] of this.#store.scan(range)) this.#take(key, value)

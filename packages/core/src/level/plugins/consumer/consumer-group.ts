@@ -8,6 +8,11 @@
  *
  * An *instance* is one worker as the group sees it, and its *program* is the user's code with the handlers, which may
  * run in another process. A `Lease` is one delivery. An event is *settled* once it needs no further delivery.
+ *
+ * `source` reads the events, and `dispatcher.serve` hands them to waiting workers. `wanted` has the workers' queries.
+ * `handover` holds events back after a failover while earlier handlers still run for their *keys*, the values of
+ * `orderBy` or `limitEach`. To *bury* an event is to make it a dead letter. The group first *claims* its cursor, which
+ * begins the takeover, and *owns* it once that is done.
  */
 import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { CursorTopics } from '../../../contract/arguments/cursor-topics.js'
@@ -157,6 +162,7 @@ export class ConsumerGroup {
     })
     this.limits = new GroupLimits(context, this.#dispatcher, (error) => this.fail(error))
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
+      // The objects tell of delays that `retryNow` has ended, or of replayed dead letters.
       if (typeof news === 'object' && 'events' in news) this.#endDelays(news)
       else if (typeof news === 'object') this.#replay(news)
       else if (news === 'moved') this.#restart()
@@ -270,7 +276,7 @@ export class ConsumerGroup {
     return this.limits.ask(instance, countMax)
   }
 
-  /** See `ConsumerApi.idle`. */
+  /** Resolves once the group has nothing to do, and has stored all that it did. */
   idle(owner: object, waitForRetries: boolean, signal: AbortSignalLike | undefined): Promise<void> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
     return this.#idleWaits.add(owner, waitForRetries, signal)
@@ -293,7 +299,7 @@ export class ConsumerGroup {
     this.#dispatcher.serve()
   }
 
-  /** See `ConsumerGroups.untag`. */
+  /** Takes redacted events out of the orders of the tags that they have lost. `keptTags` has their other tags by id. */
   untag(redact: Redactor, keptTags: ReadonlyMap<bigint, readonly string[]>): void {
     const { lanes } = this.#source.jobs
     if (lanes === undefined) return
@@ -341,12 +347,15 @@ export class ConsumerGroup {
 
   async #stop(reason: unknown): Promise<void> {
     this.handover.stop(reason)
+    // An event that was only sent has not begun, so it gets back the attempt that the cursor has counted.
     const { leases } = this.#unsettled
     for (const { task, attempt } of leases.filter(
       (one) => one.stage === 'sent' && isCounted(one),
     )) {
       this.#cursor.progressOf(task).takeBack(task, attempt)
     }
+    // The cursor needs a last write if it counts attempts that no program has received, if it has passed over events or
+    // has several queries to store, if it must drop its mark of jobs that may have begun, or if acks wait for a sync.
     const { progress, hasPassed, isOwned, owesSync } = this.#cursor
     const hasMore =
       leases.length > 0 || progress.countsTooMany || hasPassed || (isOwned && this.#wanted.differ)

@@ -21,6 +21,7 @@ import { pagesAtATime } from '../../read/tuning.js'
 export class SectionMerge {
   /** The section that was read last. After a failure, it is the damaged one. */
   reading: Section | undefined
+  /** The lowest id that each topic still has. */
   readonly #kept: KeptIds
   readonly #writer: SectionWriter
   #cursors: Cursor[]

@@ -72,6 +72,7 @@ export class ImportBatch {
   }
 
   async write({ complete }: { complete: boolean }): Promise<void> {
+    // Spans are the parts of the exported log's history. Each goes into the batch that has its first event.
     const spans = complete ? this.#spans.rest() : this.#spans.through(this.throughId)
     const spanName = this.#spans.last?.name ?? ''
     const { logId, marked } = this.#start

@@ -3,6 +3,9 @@
  * tags, and the commit of a merged block has its id. Both may name more, because trims and redactions
  * leave them as they are. So checksums cannot compare them with the blocks, and this check reads the blocks in the
  * order of the log.
+ *
+ * The entry of a commit lists its blocks. A *merged* block joins small blocks of one topic, so its ids are not
+ * consecutive, and the entry has them as distances from the first id. A *label* is a type or a tag.
  */
 import type { VerifyStep } from '../../../../contract/api/upkeep-api.js'
 import type { Block } from '../../../../contract/format/block.js'
@@ -43,6 +46,7 @@ export async function* checkSearches(reads: VerifyReads): AsyncGenerator<VerifyS
         yield problem('commits', name.topic, commit.key, message)
       }
       if (await isIndexed(labels, block, commit.afterId)) continue
+      // A store without snapshots may change between two reads.
       if (!reads.isOneMoment) {
         // The log may have replaced the entries while they were read.
         labels = new IndexedLabels(reads)
@@ -99,6 +103,7 @@ async function isIndexed(labels: IndexedLabels, block: Block, afterId: bigint): 
 
 function hasAllLabels(labels: IndexedLabels, block: Block): boolean {
   const { lastId, attributes } = block
+  // With `true`, the hashes leave out the hidden tags that no query can name. `isSearchedTag` does the same below.
   if (!block.isMerged) return attributes!.hashes(true).every((hash) => labels.has(hash, lastId))
   const events = block.events()
   // The label index knows an event by the end of the small block that it came from, whose ids are consecutive.

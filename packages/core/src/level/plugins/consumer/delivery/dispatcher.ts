@@ -2,6 +2,9 @@
  * Matches the next event of a consumer group with an instance, that is a worker, which waits and wants it. On the way,
  * it holds back the events whose keys are busy after a failover, sets aside those that no worker's query matches, and
  * makes dead letters of those that have used up their attempts.
+ *
+ * A *key* is a value of `orderBy` or `limitEach`. It is *busy* while a handler from before the failover runs for it.
+ * A *lone* job is on its last attempt after a crash, and runs alone, so that only the guilty job becomes a dead letter.
  */
 import { letterTopicOf } from '../../../../contract/consumer/letter-topic.js'
 import { unwantedEventText } from '../../../../contract/arguments/dead-letter-refusals.js'
@@ -58,7 +61,7 @@ export class Dispatcher {
     this.#loneJobs = new LoneJobs(group.unsettled, () => group.elapsedMs())
   }
 
-  /** See `ConsumerGroup.take`. */
+  /** Resolves with a reserved event once there is one, and the instance may hold one more. */
   take(instance: GroupInstance): Promise<Lease> {
     instance.isCompeting = false
     const lease = this.#requests.add(instance)
@@ -66,7 +69,7 @@ export class Dispatcher {
     return lease
   }
 
-  /** See `ConsumerGroup.takeReady`. */
+  /** Reserves the events that are available at once, and none if a request is waiting. */
   takeReady(instance: GroupInstance, countMax: number): Lease[] {
     const taken: Lease[] = []
     if (this.#requests.next() !== undefined) return taken
@@ -115,6 +118,7 @@ export class Dispatcher {
       const lease = this.#nextFor(request.instance)
       if (lease !== undefined) {
         first ??= request.instance
+        // Instances whose waits end together compete, and then each gets only its share of the ready events.
         if (first !== request.instance) first.isCompeting = request.instance.isCompeting = true
         this.#requests.fulfill(request, lease)
       } else if (!this.#group.wanted.differ && !this.#lackedRoom) return
@@ -159,15 +163,18 @@ export class Dispatcher {
     for (;;) {
       const next = source.next(this.#group.cursor())
       if (next === undefined) return undefined
+      // A job that has failed far more often than is allowed now, as under endless retries, still gets a last attempt.
       if (isOwedLastAttempt(next.attempt, instance.options)) next.attempt = maxAttempts
       if (handover.keys.keep(next)) source.jobs.skip(next)
       else if (!matchesEvent(match, next.event)) {
         const who = wanted.whoWants(next.event)
+        // Another instance that is here wants it. Otherwise an absent one may return for it, or nobody wants it.
         if (who === 'present') return undefined
         source.jobs.skip(next)
         this.#setAside(next, who === 'nobody', instance.options)
       } else if (next.attempt <= maxAttempts) {
         const verdict = this.#loneJobs.verdictOn(next, instance)
+        // With 'pass', the search goes on behind this job. With 'wait', it stays first, and the instance gets nothing.
         this.#lackedRoom = verdict !== 'start'
         if (verdict !== 'pass') return this.#lackedRoom ? undefined : next
         source.jobs.skip(next)

@@ -1,4 +1,8 @@
-/** Connects the instances of a group that have a limit with that limit; see `../shared-limits/shared-limit.ts`. */
+/**
+ * Connects the instances of a group that have a limit with that limit; see `../shared-limits/shared-limit.ts`. A
+ * *group* has all workers of one consumer, and an *instance* is one of them. Consumers share a limit by its name, so it
+ * decides whose turn it is: it peeks at each worker's next event, and takes that event when it gives the worker a slot.
+ */
 import type { LimitDescription } from '../../../../contract/api/consumer-api.js'
 import { workerIdMax } from '../tuning.js'
 import { LimitedWorker, type WorkSource } from '../shared-limits/limited-worker.js'
@@ -41,6 +45,7 @@ export class GroupLimits {
       maxInFlight: options.maxInFlight,
       inFlight: () => instance.inFlight,
       awaitsAck: () => instance.unstoredAcks > 0,
+      // True if the worker's handlers go on when the process of the log ends.
       outlivesLog: () => outlivesLog(instance),
       peek: () => (typeof (next = this.#dispatcher.peek(instance)) === 'string' ? next : 'ready'),
       take: () => this.#dispatcher.reserve(instance, next as NextDelivery),
@@ -53,13 +58,14 @@ export class GroupLimits {
     limit.join(worker)
   }
 
-  /** See `LimitedWorker.ask`. */
+  /** Resolves with at least one delivery. It may have ended while the use of the limit was being stored. */
   ask(instance: GroupInstance, countMax: number): Promise<Lease[]> {
     const { limit, worker } = this.#members.get(instance)!
     limit.changed()
     return worker.ask(countMax)
   }
 
+  /** Takes a remote worker's report of how many handlers from before a restart still occupy its slots. */
   attend(instance: GroupInstance, { workerId, busyCount = 0 }: Attendance): void {
     const member = this.#members.get(instance)
     if (member === undefined || !workerId) return
@@ -67,11 +73,13 @@ export class GroupLimits {
     member.limit.attend(member.worker, busyCount, instance.options.ackTimeoutMs)
   }
 
+  /** The instance only finishes its jobs, and gets no more slots. */
   withdraw(instance: GroupInstance): void {
     this.#members.get(instance)?.worker.withdraw()
     this.changed()
   }
 
+  /** The instance is closing because its server stops, so its program is expected to reconnect. */
   interrupt(instance: GroupInstance): void {
     const member = this.#members.get(instance)
     member?.limit.interrupt(member.worker)

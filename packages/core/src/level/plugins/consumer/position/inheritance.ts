@@ -81,6 +81,7 @@ export async function inheritProgress(
   workers: RunningWorkers,
   heir: Heir,
 ): Promise<void> {
+  // The *keeper* is a cursor of a workflow journal. A consumer would move it, and could release its hold.
   await refuseKeeper(context, heir.topics.name, heir.consumer)
   await inheritAndClaim(context, workers, heir)
   if (heir.holds && !heir.isOver() && (await hasOldHold(context, workers, heir)))
@@ -191,6 +192,7 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCu
   })
   const own = all.find((one) => one.topics.name === topics.name)
   const others = all.filter((one) => one !== own)
+  // `hasInherited(a, b)` means that a has inherited from b, and that nobody has used b since.
   if (own !== undefined && asks) return laterSources(heir, own, others)
   // After a rollback, the earlier cursor has stayed, or is gone. A crash may have kept an heir from deleting its source.
   if (own !== undefined) {
@@ -249,6 +251,7 @@ async function inherit(
   let isStored = false
   try {
     for (const { topics } of found) {
+      // This takes back the replayed dead letters that the source has not handled. They are handed out again below.
       withdrawn.push(...(await withdrawLetters(context, topics.name, consumer)))
       const record = await context.cursors.read(topics.name, consumer)
       if (record !== undefined) sources.push({ topics, record })
@@ -336,6 +339,7 @@ function finishedOf({ topics, record }: SameNameCursor): FinishedEvents[] {
   for (const { from, toId } of record.acknowledged) ranges.push({ from: BigInt(from), toId })
   let after = record.id
   for (const { to, attempts } of record.ahead?.spans ?? []) {
+    // `ahead` has the events of several topics beyond the position, in spans of ids. A finished span has no attempts.
     if (attempts === undefined) ranges.push({ from: after + 1n, toId: to })
     after = to
   }

@@ -19,7 +19,7 @@ export interface LimitContext {
   readonly store: Store
   readonly committer: Committer
   elapsedMs(): number
-  /** See `LogAccess.onlyReads`. */
+  /** True for a directory that is open without its bucket. Any write would make it diverge, so none is made. */
   onlyReads(): boolean
 }
 
@@ -118,7 +118,7 @@ export class LimitStore {
   }
 }
 
-/** Adds starts to a copy of each window, and leaves out the empty ones. */
+/** Adds starts to a copy of each window, which has the recent starts of one rate. Leaves out the empty ones. */
 export function withStarts(windows: StartWindows, count: number, atMs: number): StartWindows {
   const all: StartWindows = new Map()
   for (const [perMs, batches] of windows) {

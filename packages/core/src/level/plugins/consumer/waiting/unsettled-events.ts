@@ -1,6 +1,7 @@
 /**
  * Events that a consumer has read and not settled: instances hold them until their deadlines, or
- * they wait for a retry. One timer fires at the earliest of these times.
+ * they wait for a retry. One timer fires at the earliest of these times. An *instance* is one worker, a `Lease` is one
+ * delivery, and an event is *settled* once it needs no further delivery.
  */
 import type { Clock } from '../../../../contract/clock.js'
 import { type GroupInstance, type Lease, isRisky, mustRunAlone } from '../group-instance.js'
@@ -88,6 +89,7 @@ export class UnsettledEvents {
       delivery: undefined,
     }
     instance.inFlight++
+    // It has got a job, so it may again be offered those that busy instances have passed over.
     instance.hadOffer = false
     instance.hasLoneJob ||= mustRunAlone(next, instance)
     this.#leases.set(task.sequence, lease)
@@ -183,9 +185,11 @@ export class UnsettledEvents {
 
 /** True if its ack or extension waits while this process is blocked; see `silence-timer.ts`. */
 function suffersStalls({ instance }: Lease): boolean {
+  // `usesRun` means that `run` handles its events in this process.
   return instance.isRemote || instance.usesRun
 }
 
+/** When the timer must fire for a delivery. If stalls matter, it fires in steps, because a late timer reveals them. */
 function nextLookMs(lease: Lease, nowMs: number): number {
   if (!suffersStalls(lease)) return lease.deadlineMs
   return Math.min(lease.deadlineMs, nowMs + silenceStepMs(lease.instance.options.ackTimeoutMs))

@@ -37,6 +37,8 @@ export async function beyondAge(
   const firstId = (await firstOf(context.store, state))?.id
   if (firstId === undefined) return { throughId: undefined, isHeld: false }
   const bounds = time.boundsOfAge(ageMs)
+  // An event is too old if neither its id nor its time is above `throughId`. A late one is also too old if its time is
+  // not after `late.time`, and its id not above `late.lastId`. Without `late`, no event may go for its time alone.
   const { throughId, late } = bounds
   const endId = context.lastId() + 1n
   const hasTimes = !(await isInOrder(context.lists, topic).catch(unlessDamaged))
@@ -57,6 +59,7 @@ export async function beyondAge(
     keptId = higher(keptId, lateKeptId)
   }
   if (keptId > firstId) return { throughId: keptId - 1n, isHeld: false, isPart }
+  // Retention has a time of its own, and the wall clock is this far ahead of it.
   const { aheadMs } = time
   const isHeld = aheadMs > 0 && isTooOld(first, bounds, aheadMs) && !isTooOld(first, bounds)
   return { throughId: undefined, isHeld, young: first }
@@ -70,7 +73,7 @@ async function firstKept(
   endId: bigint,
 ): Promise<bigint> {
   const keptId = await firstKeptByTime(byTime, topic, time + 1n, endId).catch(unlessDamaged)
-  // Without the list, retention keeps each event that could be ahead of its id.
+  // If the list of events out of order is damaged, retention keeps each event that could be ahead of its id.
   return keptId ?? lower(time + 1n - aheadNsMax, endId)
 }
 

@@ -1,7 +1,8 @@
 /**
  * The log skips a scheduled event if its condition `unless` finds a matching event. The condition would not find an
  * event that a trim or a deletion has removed. So the log first drops the scheduled events whose condition finds one of
- * those. It would skip each of their occurrences anyway.
+ * those. It would skip each of their occurrences anyway. This file calls them *prevented*, and `waiting` in a name
+ * means scheduled.
  *
  * A program may delete a topic in order to resume a recurring event, so a plain deletion keeps those. The deletions of
  * `expireTopics` have conditions.
@@ -29,7 +30,10 @@ import {
 import type { TrimContext } from '../trim-context.js'
 import { hasEventThrough } from '../trim-holds.js'
 
-/** Call this before a trim or a deletion removes the events of a topic up to an id. `effect` is that of the trim. */
+/**
+ * Call this before a trim or a deletion removes the events of a topic up to an id. `effect` is that of the trim, and
+ * tells how the log's history counts the commit.
+ */
 export async function dropPrevented(
   context: TrimContext,
   topic: string,

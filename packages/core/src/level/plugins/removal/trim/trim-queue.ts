@@ -29,7 +29,7 @@ export interface RemovalContext extends TrimContext {
 export interface TrimEnd {
   /** The number of removed events. */
   readonly count: number
-  /** `stopped` means that `mayGoOn` has refused a step. */
+  /** `stopped` means that the order's callback `mayGoOn` has refused a step. */
   readonly status: Exclude<StepOutcome['status'], 'more'>
 }
 
@@ -132,6 +132,7 @@ export class TrimQueue {
     const { states, throttle } = this.#context
     const parts = new Map<Waiting, StepPart>()
     const topics = new Set<string>()
+    // What one step may still take: blocks to delete, bytes to rewrite, topics to delete, and events out of order.
     const room = {
       blocks: deletesPerBatch,
       bytes: rewrittenBytesMax,
