@@ -36,6 +36,7 @@ const fileName = 'goethe.lock'
 export function lockDirectory(directory: string, name = fileName): DirectoryLockAttempt {
   // The directory will hold a log, which other users of the machine must not read.
   mkdirSync(directory, { recursive: true, mode: 0o770 })
+  // The last argument makes the lock exclusive.
   return lockFile(directory, name, () => openLockFile(directory, name), true)
 }
 
@@ -56,6 +57,7 @@ function lockFile(
   open: () => number,
   isExclusive: boolean,
 ): DirectoryLockAttempt {
+  // `hasSystemLock` is false without the native addon. The identity names the file itself, whatever its path.
   const file = hasSystemLock() ? open() : openUnlessHeld(join(directory, name), open, isExclusive)
   if (file === undefined) return { refusal: refusalOf(directory, true) }
   const identity = identityOf(file)

@@ -1,6 +1,10 @@
 /**
  * Removes the events of deleted streams, and deletes expired ones. Readers do not wait for it: they
  * no longer see such a stream. Only the server whose log accepts writes does this.
+ *
+ * Beside the topic with its events, a stream has a *state topic*, whose last event is its present record, and a topic
+ * with the records of its writers. A record's `deleted` is 'kept' while forks need the events, and 'removed' when
+ * nobody does. The events up to its `start` belong to a deleted stream of the same name.
  */
 import { type Clock, isGoetheError } from '@goethe/core'
 import { literally } from '@goethe/core/internal/read'

@@ -106,6 +106,7 @@ export class EventConsumer implements GoetheEventConsumer {
     checkpoints: CursorCheckpoints,
     types: readonly string[] | undefined,
   ): AnyProcessor {
+    // A processor that names no types gets the events of other programs too.
     this.#subscriptions.push(new EventSubscription(processor, checkpoints, types === undefined))
     return processor
   }

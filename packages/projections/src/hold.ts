@@ -37,6 +37,7 @@ export class ProjectionHold {
   /** Undefined if no cursor can have these topics. */
   readonly #topics: string | undefined
   readonly #moves = new Serial()
+  /** The cursors that releases of the application with other topics have left for this projection. */
   readonly #others: OtherHolds
   /** The move that has not begun yet. It serves all who ask for one meanwhile. */
   #nextMove: Promise<void> | undefined

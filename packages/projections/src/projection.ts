@@ -311,6 +311,7 @@ export class Projection<
           : this.#applyUpTo(id, signal, attempts))
         return progress.lastId
       } catch (error) {
+        // If a later version has replaced this one, or an event needs newer code, another instance must apply it.
         if (!ReplacedError.is(error) && !isOfNewerEvent(error)) throw error
         const endId = id ?? (await this.#history.endId())
         if (ReplacedError.is(error)) {
@@ -421,6 +422,7 @@ export class Projection<
         const wanted = left.slice(0, attempts.sizeFor(left))
         this.#hold.noteReleases(checked)
         const admitted = await this.#releases.admit(checked, wanted, options.signal)
+        // `Releases` admits nothing if it has waited until another instance moved the position.
         if (admitted === undefined) standing = await this.#model.standingSince(checked)
         else {
           const point = await this.#continuity.pointOf(admitted.events, checked)

@@ -121,6 +121,8 @@ export async function liveResponse(
     position = positionMessage(after)
     if (signal?.aborted !== true) {
       const afterBatch = isNew && from !== 'end' ? await skippingRemoved(log, topics) : undefined
+      // A page that resumes may go back one hour, or to where a new page would begin. `missed` is true if it
+      // would go further, and a stream that fails if the check has failed.
       const isLimited = resumeId !== undefined && from !== 'start'
       const rest = { from: { after }, since, match, signal }
       const missed = isLimited && (await missedOldEvents(log, topics, rest, from))

@@ -21,6 +21,7 @@ export interface NumberOptions {
 /** The names that lead to a field, and the JSON of its new value. */
 type Change = readonly [names: readonly string[], json: string]
 
+/** What a bad row has, in words that fit all rows with this fault. */
 const rowFault = 'no valid number'
 
 export class NumberFields {

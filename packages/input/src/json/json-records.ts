@@ -17,6 +17,7 @@ interface JsonOptions extends TextOptions {
   /** The path of the array with the events. Default: each document is an event. */
   readonly arrayField?: string | undefined
   readonly allowMissingArray?: boolean | undefined
+  /** True if an earlier input had records under the same options, so that no message doubts the path of the array. */
   readonly followsRecords?: boolean | undefined
   readonly onNote: (note: string) => Promise<void>
 }
@@ -26,6 +27,7 @@ export async function* jsonRecordsOf(
   options: JsonOptions,
 ): AsyncGenerator<InputRecord[]> {
   const { name, arrayField, allowMissingArray = false, followsRecords = false } = options
+  // With --array-field, a document is also called a *page*, as of an API. This judges those that lack the array.
   const emptyPages = new EmptyPages(name, arrayField ?? '', allowMissingArray, followsRecords)
   const reader = new JsonReader(options, emptyPages)
   const { size: advice } = arrayField === undefined ? documentAdvice : arrayAdvice
@@ -68,6 +70,7 @@ const bareEnds = new Set([...spaces, ...Buffer.from(',]}')])
 
 /** An object or array that the reader has entered. */
 interface Container {
+  /** 'documents' is the outermost array, 'path' lies on the way to --array-field, and 'events' is that array. */
   readonly role: 'documents' | 'path' | 'events'
   readonly close: '}' | ']'
   readonly line: number
@@ -318,6 +321,7 @@ class JsonReader {
     return this.#path === undefined ? documentAdvice : arrayAdvice
   }
 
+  /** Throws a more helpful error if a line of the token is a *remark*: a comment or a Markdown fence. */
   #refuseRemarksIn({ parts, line }: Token): void {
     for (const [at, text] of String(Buffer.concat(parts)).split('\n').entries()) {
       if (at > 0) refuseRemark(text, `Line ${line + at} of ${this.#options.name}`, 'JSON')

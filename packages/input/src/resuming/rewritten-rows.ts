@@ -1,6 +1,7 @@
 /**
  * Finds the events that may be a row of the input in other bytes, because --number-field or a server's schema has
  * rewritten it. A row "takes" its event, which removes that event from the index, so that each one stands for one row.
+ * An *output* is an event whose payload is what a schema has made of the given one.
  */
 import type { EventLogApi, LogEvent } from '@goethe/core'
 import type { InputEvent } from '../events/new-event.js'

@@ -134,8 +134,10 @@ class Table {
       this.#refuseSkipped('one column, but comments with several above it')
     }
     const isShort = record.length < json.columns && !this.#options.allowShortRows
+    // In place of the JSON, `textOf` may return the index of a column that has a value but no name.
     const text = isShort ? undefined : json.textOf(record)
     if (typeof text !== 'string') this.#refuse(row, place, text)
+    // `labels` is the row below the header, if that seems to describe the columns too, as units do.
     const isLabels = this.last === undefined && record.join() === this.#shape.labels?.join()
     if (isLabels && !this.#options.skipsLabels) this.#refuseLabels(record, line, json.names)
     this.#storedPrefixes.add(commentPrefixOf(row.raw))

@@ -56,6 +56,7 @@ export function formatsAdvice(date: string, hasZone: boolean): string | undefine
 
 /** Whether a number is as likely to be a date without separators, or another count, as a UNIX time. */
 export function hasOtherReading(digits: Digits): boolean {
+  // A *count* is a number of units since some epoch. These are the counts other than UNIX time that fit the digits.
   if (digits.whole.length === 18) return otherCountsOf(digits).length > 0
   const { whole, fraction } = digits
   if (whole.length < 12 && fraction !== '') return false

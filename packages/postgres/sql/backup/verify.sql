@@ -3,6 +3,8 @@
 -- Each function checks the next { limit } rows of one table in one snapshot, and takes no lock. The
 -- request has the primary key of the last checked row as { after }. The answer is
 -- { count, after, problems }, and a problem is [topic, key, message].
+--
+-- `with fixed plans` is a macro for settings that give each statement one plan; see sql/README.md.
 
 -- What is wrong with an event, as the end of a sentence; null if nothing is.
 create function goethe.problem_with_event(e goethe.stored_events) returns text
@@ -26,6 +28,7 @@ begin
     return format('has %s bytes, but was stored with %s', size, e.topic_bytes - before.bytes);
   end if;
   foreach own_tag in array goethe.indexed_tags(e.tags, e.origin_topics) loop
+    -- The index leaves out the hidden tags for which no search asks.
     continue when not goethe.needs_entry(own_tag);
     perform
     from goethe.tags stored

@@ -18,6 +18,10 @@
 --   open_key_from      the `turn` of open keys
 --   delayed_key_from   the `due_at` of delayed keys
 --   key_from           the `turn` of all keys
+--
+-- A delivery is the row of an unfinished job, and its `rank` is the id of the original event. A
+-- lane is the queue of one value of `orderBy`, and `blockers` counts the lanes in which a delivery
+-- is not the first. A key is the hash of a value of `limitEach`, and the lowest `turn` goes first.
 
 -- A cursor without a row has 0 for each floor.
 create function goethe.floors_of(of_cursor bigint) returns goethe.floors

@@ -19,6 +19,10 @@
 --
 -- key-leases.sql gives the keys their turns, key-room.sql counts their jobs, and erased-keys.sql
 -- removes the keys of erased events.
+--
+-- A floor is a value below which an index has no live row, so that searches begin there. A change
+-- that puts a row below one must call `lower_floors`. Raising the cursor's `wakes` makes its
+-- waiting workers call again.
 
 -- The key of an event. It is empty without a limit. An event that is gone has the same key as one
 -- without the tag. A replay counts for the topic of its original event.
@@ -115,7 +119,7 @@ end $$;
 create function goethe.free_keys(of_cursor bigint, keys text[]) returns void language plpgsql as $$
 declare
   f goethe.floors := goethe.floors_of(of_cursor);
-  -- See `rows_of`.
+  -- This looks up each row by itself, because with `= any (…)` the planner may walk all keys.
   row_ids tid[] := array(
     select (select * from goethe.row_of_key(f, freed_key))
     from unnest(keys) freed_key);

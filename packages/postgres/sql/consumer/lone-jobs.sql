@@ -8,11 +8,14 @@
 --
 -- A long job would then stop the whole queue. So a worker with a job older than { aloneMs } only
 -- keeps the lone job apart from the risky ones: those that may have caused the crash, and those
--- that another crash would bury.
+-- that another crash would make dead letters.
 --
 -- A delivery `is_suspect` once a lease of it has run out. Its `attempts` counts those that have
 -- begun, and an instance has the id of its lone job in `lone_id`. { maxAttempts } is missing if the
 -- attempts are endless, so comparisons with it may be null.
+--
+-- An instance is the row of one worker. A key is the hash of a value of `limitEach`. The floors `f`
+-- are the values at which searches in the cursor's indexes begin; see floors.sql.
 
 -- Whether the next attempt is the last one of a suspect.
 create function goethe.must_run_alone(d goethe.deliveries, request jsonb) returns boolean

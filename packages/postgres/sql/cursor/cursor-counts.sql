@@ -5,6 +5,9 @@
 -- cursor has for its topics; see cursor-topics.sql.
 --
 -- The `team` of a cursor is the session that its workers share. It is null for a plain cursor.
+-- A `mark` is the id up to which readers may see events.
+--
+-- `with fixed plans` is a macro for settings that give each statement one plan; see sql/README.md.
 
 -- How many events these topics have between two ids. Sequences have no gaps, so this need not read
 -- the events.
@@ -179,6 +182,7 @@ begin
     is_partial := false;
     return;
   end if;
+  -- This stops where an index has about 10,000 entries for an item of the query, to bound the work.
   through := goethe.reach_of(search, c.read_id, mark);
   select
     count(*) filter (where waits and number <= 1000),

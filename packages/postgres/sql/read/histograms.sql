@@ -9,6 +9,8 @@
 --
 -- A range has the ids above `after`, up to and including `through`. An id is a time in UNIX
 -- nanoseconds. `topic = any (array[…])` keeps the planner on the index of topics.
+--
+-- `with fixed plans` is a macro for settings that give each statement one plan; see sql/README.md.
 
 -- The last nanosecond of the bucket that has this one, for the { bucketNs, originNs } or the
 -- { calendarUnit } of a request.
@@ -188,7 +190,8 @@ end $$;
 -- The results for { topic or prefix, after, through, intervalNs }, in the order of time. With
 -- { byTime }, an event that is out of order counts at its own time. Before 1970, { earlyAfter } and
 -- { earlyThrough } replace the bounds, because version 7 of the schema would fail on those times.
--- age-floors.sql explains { floors }.
+-- With { floors }, a topic with events out of order counts none below its floor: the time before
+-- which they exceed the age of its retention; see age-floors.sql.
 create function goethe.count_by_interval(request jsonb) returns jsonb
 language plpgsql stable set jit = off set plan_cache_mode = force_custom_plan as $$
 declare
@@ -196,6 +199,7 @@ declare
   parts jsonb;
   expired jsonb;
 begin
+  -- A process that knows only an earlier schema takes each time before 1970 for the start of 1970.
   if not goethe.knows_enough(request, 8) and (request->>'after')::bigint < 0 then
     perform goethe.refuse_early_times(case
       when jsonb_exists(request, 'topic') then jsonb_build_object('topics', array[request->'topic'])

@@ -2,6 +2,8 @@
 -- a process learns of new events. `read` leaves the choice of an index to search.sql, and the order
 -- of time to periods.sql. Each function here sees events only up to the last mark, which is the id
 -- up to which they are durable.
+--
+-- `with fixed plans` is a macro for settings that give each statement one plan; see sql/README.md.
 
 -- One page of events for each request, all from one snapshot.
 --
@@ -19,7 +21,8 @@
 -- begins with 'time:'. The later pages then pass that id as their `time_mark`, so all of them show
 -- one moment. Two equal keys make the request a question: it gets its page only from topics that
 -- are in order. If a period reaches back to 1970, `early_period` replaces it, because version 7 of
--- the schema would fail on earlier keys. `floors` is a request of age-floors.sql.
+-- the schema would fail on earlier keys. `floors` asks to leave out the events that exceed the age
+-- of their topic's retention; see age-floors.sql.
 create function goethe.read(requests jsonb)
 returns table (lines text, payloads text, bytes text, through text, removal text, is_torn text)
 language plpgsql stable with fixed plans as $$
@@ -77,6 +80,7 @@ begin
     end if;
     is_torn := null;
     if asked.removal < removal::bigint then
+      -- `removals` has a row for each topic. Each of its `trims` is [number, first id, last id].
       -- Only a removal since the reader's first page can have taken events that it has yet to read.
       s := jsonb_populate_record(null::goethe.search, asked.search);
       is_torn := (

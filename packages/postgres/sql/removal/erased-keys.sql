@@ -3,7 +3,8 @@
 --
 -- A hash lets somebody confirm a guess of the tag, so it must not outlast its event. Deliveries,
 -- `limited_keys` and `key_starts` have such keys. In `key_starts`, the topic '' stands for a
--- replayed dead letter.
+-- replayed dead letter. That table has a row, a start, for each job that has begun under the rate
+-- of a key. A key that waits for its rate is delayed, and opens when it may start a job again.
 
 -- Gives these deliveries without a lease the keys that they should have today, and removes the keys
 -- that nothing needs any more. The caller has the lock of all cursors.

@@ -6,6 +6,8 @@
 -- the loss.
 --
 -- The `team` of a cursor is the session that its workers share. It is null for a plain cursor.
+--
+-- `with fixed plans` is a macro for settings that give each statement one plan; see sql/README.md.
 
 -- Notes which events in a range of a topic the plain cursors have not handled. The caller holds
 -- the log's lock, and removes the events next.
@@ -24,6 +26,7 @@ begin
     from (
       select *
       from goethe.cursors
+      -- A name is 'topics:consumer', and ';' follows ':'. For several topics, it begins with '*:'.
       where name > of_topic || ':' and name < of_topic || ';' and topics = of_topic
       union all
       select *
@@ -33,6 +36,7 @@ begin
       and l.missed_by_query = (c.query is not null)
     where c.read_id < through and c.team is null and not c.hold
       and (c.session is not null or c.updated_at > 0)
+      -- This cursor only notes which dead letters were retried or discarded.
       and c.consumer <> 'dead-letter-replay'
       -- Otherwise, each trim would write a row for each abandoned cursor.
       and coalesce(l.missed_since, now) >= now - idle

@@ -5,6 +5,11 @@
 -- So the log moves each sequence past the numbers that its tables have. It refuses changes if it
 -- finds that a table lacks rows which another one relies on. Reads, exports and `verify` still work
 -- then, so that an operator can save the rest.
+--
+-- The last mark is the id up to which readers may see events. A span is a part of the log's
+-- history, and the first change after such a restart begins a new one.
+--
+-- `with fixed plans` is a macro for settings that give each statement one plan; see sql/README.md.
 
 -- Moves a sequence to `highest` and a margin, if it is below `highest`. A role without rights on
 -- the sequence cannot tell, and an identity column does not ask for those rights.
@@ -46,6 +51,7 @@ declare
   of_times text;
 begin
   if goethe.is_importing() then return null; end if;
+  -- Somebody may have loaded the data of another log over the first rows of this one.
   if goethe.has_foreign_data() then return 'log'; end if;
   if goethe.lacks_events() then return 'stored_events'; end if;
   for e in
@@ -65,7 +71,7 @@ begin
   end loop;
   of_times := goethe.incomplete_times();
   if of_times is not null then return of_times; end if;
-  -- Lanes and the deliveries that stand in them need each other.
+  -- Lanes, the queues of the values of `orderBy`, and the deliveries in them need each other.
   if exists (select from goethe.lanes) then
     return case when not exists (select from goethe.deliveries) then 'deliveries' end;
   end if;

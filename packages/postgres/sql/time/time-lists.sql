@@ -7,8 +7,13 @@
 -- order. Events that a list lacks do not split its runs. The last entry that a call adds to a run
 -- has the `ordered_id` after which that run begins. Such an entry stays true whatever is removed
 -- later, and without it a read is only slower. So an append updates no such entry.
+--
+-- Totals are the counts by which histograms correct for these events.
+--
+-- `with fixed plans` is a macro for settings that give each statement one plan; see sql/README.md.
 
--- `path` and `key` are those of paths.sql.
+-- `path` is the kind of the list: 'log', 'topic', 'type' or 'tag'. `key` is the name of that topic,
+-- type or tag.
 create function goethe.list_of(path text, key text)
 returns text language sql immutable as $$
   select path || ' ' || key
@@ -94,6 +99,7 @@ begin
           order by run.ordered_id desc, run.id desc
           limit 1),
         before)
+      -- `before` is the last id up to `after` with this path and key, in order or not.
       from goethe.entries(path, key, 0, after, 1, true) before), 0) end as ordered_id
     from (
       select *,

@@ -2,6 +2,10 @@
  * Turns core's record of a cursor into rows, as the reverse of export-cursors.ts. The record has ranges of events, and
  * `deliveries` needs a row for each open one. So this file computes the ranges of open events, and the database finds the
  * events in them.
+ *
+ * An event is *open* if the cursor has read it and not finished it. The record of one topic has the `acknowledged`
+ * ranges of sequences, and the open events are the gaps between them. For several topics and for replayed dead
+ * letters, it has the spans of `ahead`, and a span is open if it has `attempts`.
  */
 import { LogEvent } from '@goethe/core/internal/api'
 import { checkCursorTopics, isOverSeveral, replayConsumer } from '@goethe/core/internal/arguments'
@@ -60,7 +64,7 @@ export async function withInterruptedJobs(
   return { ...record, attempts: new Map([...record.attempts, [sequence, 0]]) }
 }
 
-/** See `missed_by`. */
+/** The last event that a trim has taken before the cursor handled it, and whether a query has selected it. */
 function missedOf({ missedTo, queries }: CursorRecord): object | undefined {
   if (missedTo === undefined) return undefined
   return { id: textOfId(missedTo), byQuery: queries?.every(({ text }) => text) === true }
@@ -142,6 +146,7 @@ export async function importDeliveries(
   }
 }
 
+/** True for the cursor that only notes which dead letters of a topic were retried or discarded. It has no jobs. */
 function isNotes({ topics, consumer }: CursorName): boolean {
   return consumer === replayConsumer && !isOverSeveral(topics)
 }

@@ -2,6 +2,8 @@
  * Replays and discards dead letters. The process reads the letters and decodes which consumer has given each one up.
  * `settle_letters` of dead-letters.sql then hands them back or discards them, each at most once. To settle a letter is to
  * do either.
+ *
+ * A server passes `within`, the topics whose consumers its caller may change. The letters of others are `outside`.
  */
 import type {
   DeadLetterAction,
@@ -45,6 +47,7 @@ export async function replayDeadLetters(
 ): Promise<ReplayResult> {
   const { match, limit } = checkReplay(topic, options)
   const { consumer, signal, within } = options
+  // This cursor notes which letters were settled, so the read begins at the first that may be open.
   const from = { type: 'cursor', consumer: replayConsumer } as const
   const bounds = { match, signal, limit: Infinity }
   const result: ReplayResult = { count: 0, unknown: 0 }

@@ -2,6 +2,9 @@
  * One use of one connection of the pool, within a time limit. An attempt waits for a connection, runs the work on it, and
  * gives it back or discards it. A failure says whether a statement was sent, from which retries.ts tells whether it may
  * have had an effect. activity.ts tells how it notices a silent connection.
+ *
+ * An attempt first waits for its *turn*, so that calls do not open more connections than needed. pool-turns.ts then
+ * calls `begin`. The attempt must end its turn when its connection is free again.
  */
 import { systemClock } from '@goethe/core/internal/basics'
 import { type Activity, activityOf } from './activity.js'
@@ -138,6 +141,7 @@ class Running<Result> implements Turn {
       if (!this.#needsConnection()) return given.release()
       connection = this.#connection = new Borrowed(given)
       this.#watch(connection)
+      // Statements that earlier attempts have given up may still run, so this ends them first.
       if (this.#activity.hasAbandoned) await this.#activity.look(connection)
       this.#wasSent = true
       const result = await this.#work(connection.query, { connection, turn: this })

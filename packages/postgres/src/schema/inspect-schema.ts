@@ -49,6 +49,7 @@ export async function inspectSchema(
   if (found?.['probe'] !== 'object') throw foreignDriver()
   checkServer(Number(found['version']), found['encoding'])
   if (found['empty'] === 'true') return undefined
+  // A log has all three of the tables `log`, `stored_events` and `marks`.
   if (found['known'] !== '3') throw foreignSchema(schema)
   if (found['hidden']) throw hiddenRows(schema, found['hidden'])
   const [log] = await query(
@@ -60,7 +61,7 @@ export async function inspectSchema(
   if (log?.['version'] === '1' && found['declared'] && found['admits'] === 'false')
     throw mixedVersions(schema)
   return {
-    // This is the rule of sql/upgrade/script.sql.
+    // The routine `schema_version` counts before the table. This is the rule of sql/upgrade/script.sql.
     version: Number(found['declared'] ?? log?.['version'] ?? 1),
     logId: log?.['id'] ?? undefined,
     isRenamed: found['renamed'] === 'true',

@@ -11,6 +11,7 @@ import { MessageReader } from '../fields/message-reader.js'
 import { MessageWriter, bytesFieldSize, varintFieldSize } from '../fields/message-writer.js'
 import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
 
+/** The first byte of each field: its number times 8, plus its wire type. */
 const fields = {
   pages: 0x0a,
   page: {

@@ -1,6 +1,11 @@
 /**
  * The table of operations. The gRPC client, the gRPC server and the forwarding in a cluster all work
  * from it. CONTRIBUTING.md says how to add one.
+ *
+ * On the caller's side, `request` checks the arguments and builds the message, and `result` decodes the response. On
+ * the server, `serve` calls the log. An earlier server ignores fields that it does not know, so some responses have a
+ * flag, such as `knowsPeriods`, that proves it has applied them. `earlyTimes` says that the client understands times
+ * before 1970. Without it, `checkClientKnows` refuses to send one.
  */
 import { create } from '@bufbuild/protobuf'
 import {

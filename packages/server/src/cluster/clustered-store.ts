@@ -49,7 +49,7 @@ export interface ClusteredStoreOptions {
    * linearizable reads. It always answers such requests from other members.
    */
   readonly forward: boolean
-  /** See `ClusterOperationsOptions`. */
+  /** The smallest number of in-sync members that operators can require. Default: 1. */
   readonly fewestInSync?: number | undefined
   readonly logger: Logger
   readonly clock: Clock
@@ -152,6 +152,7 @@ export class ClusteredStore implements LogStore {
   get state(): StoreState {
     const status = this.#member?.status
     const state = withTrouble(this.#ownState(), status?.replica ?? {})
+    // `needsMembersToStart` means that the cluster needs a member that discovery does not name yet.
     if (state.type !== 'catching-up' || status?.needsMembersToStart !== true) return state
     return { ...state, waitsForStart: whyNotWritable(status) !== undefined }
   }

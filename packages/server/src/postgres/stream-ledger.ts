@@ -49,6 +49,7 @@ export class StreamLedger {
     this.#open = open
     this.#resends = isContinued
     this.#lastSent = this.#lastPrefetched = this.#lastToCount = received
+    // Without `tellsBegun`, the client reports no starts, and each delivery counts as begun when it is sent.
     if (!open.tellsBegun) this.begunTo = received
   }
 

@@ -1,4 +1,10 @@
-/** The reads of a store. Each one keeps the segments that it may need until it has ended. */
+/**
+ * The reads of a store. Each one keeps the segments that it may need until it has ended.
+ *
+ * *Segments* are the files to which the store writes first. LevelDB gets the keys later, and has only the location of
+ * a large value, which `values.resolve` then reads from its segment. A `LevelView` shows LevelDB together with the
+ * writes that it has not got yet.
+ */
 import { nextTurn } from '@goethe/core/internal/support'
 import type { AbstractIteratorOptions, AbstractSnapshot } from 'abstract-level'
 import type { Reads } from '../leveldb/checked-reads.js'
@@ -52,7 +58,7 @@ export class StoreReads {
     }
   }
 
-  /** See `SegmentLevel.getNow`. */
+  /** Reads a few keys synchronously, as with `emptyIfDamaged`. Returns undefined if that might block the event loop. */
   getNow(keys: readonly Bytes[], checked: Bytes | undefined): (Bytes | undefined)[] | undefined {
     const parts = this.#store.opened()
     const stored = parts.loop.needsTurn() ? undefined : this.#immediate.read(parts, keys, checked)

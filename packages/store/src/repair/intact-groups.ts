@@ -1,4 +1,8 @@
-/** Finds the groups in a segment that may be damaged anywhere. */
+/**
+ * Finds the intact groups in a segment that may be damaged anywhere. A *segment* is a file to which the store appends
+ * its writes. A *group* is one numbered write: a header that begins with 'gos1', the operations, and their large
+ * values. Each of these has its own checksum.
+ */
 import { crc32 } from 'node:zlib'
 import {
   type GroupHeader,

@@ -1,4 +1,16 @@
-/** Decides for each key which of its versions counts. docs/5-operate/troubleshooting.md has the rules. */
+/**
+ * Decides for each key which of its versions counts. docs/5-operate/troubleshooting.md has the rules.
+ *
+ * A store writes each numbered *group* of operations to a *segment* file, and later to LevelDB. So a damaged store may
+ * have a last version of a key in both (`segment` and `level`). `coverage` tells what each side still has:
+ *
+ * - The segments have every group from `unbrokenFrom` on, and with `isWhole` every write since the log began.
+ * - LevelDB has got the groups up to `applied`, and its tables should have those up to `flushed`.
+ * - `holes` are lost parts of tables, which may hide a later version. With `isForgetful`, LevelDB has lost writes
+ *   without notice.
+ *
+ * A result is *doubtful* if a later version may be lost, and 'outdated' if only an earlier value is left.
+ */
 import { crc32 } from 'node:zlib'
 import type { Remains, Remnant } from '@goethe/core/repair'
 import { type Coverage, isHidden } from './coverage.js'
@@ -104,6 +116,7 @@ export class StoreRemains implements Remains {
     // A freed segment may have deleted the key, and LevelDB keeps no trace of old deletions.
     if (!isLast && !mayBeOld) return chosen(inLevel, false)
     if (!isLast && level && inLevel === undefined) return chosen(undefined, true)
+    // An erasure may have replaced the value in the segment by zeros, so only LevelDB can supply it.
     if (segment.isErased) {
       if (segments.matches(level?.value, segment)) return chosen(inLevel, mayBeOld)
       return { state: inLevel ? 'outdated' : 'stored', content: inLevel, isDoubtful: !isLast }

@@ -1,6 +1,9 @@
 /**
  * Compares the tables of an open LevelDB with their checksums. LevelDB does not: it takes a damaged page for missing
  * keys, and its next compaction gives that state a valid checksum.
+ *
+ * To *distrust* the store is to refuse all further reads and writes. `replaced` keeps tables open, and checks each once
+ * more after a compaction has deleted it. `checkpoints.state` is what the store keeps on disk for its next opening.
  */
 import type { GoetheError } from '@goethe/core'
 import { copiedDamage, damagedTableError } from '../damage.js'

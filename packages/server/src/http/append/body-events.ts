@@ -30,7 +30,8 @@ const defaultTypes = new Set(['application/x-www-form-urlencoded', 'text/plain']
 /**
  * Returns several events for a JSON array, JSON lines or a batch of CloudEvents, and one event for
  * any other body. `onlyData` is for CloudEvents, and `hasLabels` says that the query has a type or tags.
- * Relative times refer to `now`. Throws GOETHE_INVALID_ARGUMENT.
+ * Relative times refer to `now`. `spend` counts each item before it is parsed, and throws if there are too many.
+ * Throws GOETHE_INVALID_ARGUMENT.
  */
 export function eventsOfBody(
   body: Uint8Array,
@@ -46,6 +47,7 @@ export function eventsOfBody(
     return atLeastOne(eventsOfLines(textOfBody(body, 'The body', charset), now, spend))
   if (type === 'application/json') {
     const text = textOfBody(body, 'The body', charset)
+    // The check returns true for an array.
     if (checkJsonText(text, 'The body')) return atLeastOne(eventsOfList(text, now, spend))
     if (!hasLabels) refuseEnvelope(text)
   }

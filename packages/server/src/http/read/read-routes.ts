@@ -131,6 +131,8 @@ async function read(
     onWarning,
   })
   const log = logOf(request)
+  // If another writer can replace this log's, the log may lack events that the client has seen. This checks that the
+  // client's `point` is in the log's history. It is undefined where that cannot happen.
   const continuity = continuityOf(log, context, {
     topics,
     options: { ...options, signal: request.call.gone },
@@ -148,6 +150,7 @@ async function read(
       checkCursor: query.checkCursor,
     })
   }
+  // A browser reconnects after every end of a stream, until it gets the status 204.
   const isReconnection = Boolean(stream?.lastEventId)
   if (
     isReconnection &&
@@ -162,10 +165,12 @@ async function read(
   if (consistency === 'linearizable') await log.confirm()
   // Other servers on a database move the end without this one's knowledge.
   else if (context.database !== undefined && needsEnd(options, format)) await log.confirm()
+  // A very low id may be a time in the wrong unit. The stream would learn that only after the status 200.
   await checkLowStart(log, topics, range.from)
   // The framework would read the whole feed, only to discard it.
   if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
   let beginsAfter: bigint | undefined
+  // Such a start depends on where the log ends now. The stream gets a fixed id, so that a reconnect loses nothing.
   if (followsFromMovingStart(options)) {
     beginsAfter = await idBeforeFollower(log, context.clock, topics, { ...options, signal })
     reader = log.read(topics, { ...rest, from: { after: beginsAfter }, signal })
