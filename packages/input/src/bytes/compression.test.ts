@@ -115,3 +115,12 @@ describe('Zstandard', () => {
     expect(await textOf([...frames, ...frames], size)).toBe('a\nbbb\n'.repeat(2))
   })
 })
+
+test.each([1, 9])(
+  'a file of bzip2 -%i is refused with the command that unpacks it',
+  async (level) => {
+    await expect(textOf([Buffer.from(`BZh${level}1AY&SY rest`)], 100)).rejects.toMatchObject({
+      advice: expect.stringContaining('bzip2 -dc FILE'),
+    })
+  },
+)

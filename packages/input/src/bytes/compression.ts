@@ -50,12 +50,12 @@ const compressions: readonly Compression[] = [
     ...zstandard,
   })),
   { name: 'xz', signature: [0xfd, 0x37, 0x7a, 0x58, 0x5a, 0x00], command: 'xz -dc' },
-  {
+  ...Array.from({ length: 9 }, (_, level) => ({
     name: 'bzip2',
-    // The digit for the block size, and then the digits of π.
-    signature: [0x42, 0x5a, 0x68, 0x39, 0x31, 0x41, 0x59, 0x26, 0x53, 0x59],
+    // 'BZh', a digit from 1 to 9 for the block size, and then the digits of π.
+    signature: [0x42, 0x5a, 0x68, 0x31 + level, 0x31, 0x41, 0x59, 0x26, 0x53, 0x59],
     command: 'bzip2 -dc',
-  },
+  })),
   { name: 'LZ4', signature: [0x04, 0x22, 0x4d, 0x18], command: 'lz4 -dc' },
   {
     name: 'a zip archive',
