@@ -2,7 +2,7 @@
  * The deliveries that a worker with an order or a limit still handles. A restarted server does not know of them, so the
  * worker names them. It does so by their keys, which are their values of `orderBy` and `limitEach`. The server then
  * keeps their slots of a limit occupied, and delivers no other event with the same value of `orderBy`. Core's
- * `level/consumer/handover/handover.ts` describes a whole failover.
+ * `level/plugins/consumer/handover/handover.ts` describes a whole failover.
  */
 import type { Clock, ConsumerOptions, Delivery } from '@goethe/core'
 import { limitKeyOf, orderKeysOf } from '@goethe/core/internal/consumer'
