@@ -95,7 +95,8 @@ begin
             then goethe.count_between(c.topics, coalesce(previous_id, id), id - 1)
           else (goethe.topic_end(topic, id - 1)).id
         end as before,
-        -- Such a job was begun, although it has neither an attempt nor a delay.
+        -- Such a job was begun, although it has neither an attempt nor a delay: its program has
+        -- given it back (`went_back`), or its lease has run out (`is_suspect`).
         attempts = 0 and (went_back or is_suspect) and (lease is not null or due_at is null)
           as is_interrupted
       from (
@@ -156,6 +157,7 @@ begin
        from goethe.open_deliveries(c.number, null)
        where not is_replay),
       c.read_id),
+    -- Only the cursor that records the retried and discarded dead letters of its topic has these.
     'settled', case when goethe.is_notes(c) then goethe.export_settled(c.topics, c.read_id) end,
     -- inheritance.sql explains the remaining fields.
     'sources', c.sources,

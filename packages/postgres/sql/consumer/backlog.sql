@@ -40,8 +40,10 @@ declare
     where cursor = c.number and goethe.is_running(i) and limit_each->>'by' = c.limit_by);
   limit_by text := definitions[1]->>'by';
   count_max int := case when limit_by is null then listed_max else 1000 end;
+  -- Each cursor has a time of its own, which never goes back.
   cursor_now bigint := goethe.time_at(c, now);
   search jsonb := goethe.search_in(c.topics, goethe.query_of_cursor(c));
+  -- The id up to which readers may see events.
   mark bigint := goethe.last_mark();
   through bigint := mark;
   waiting jsonb[];
@@ -70,6 +72,7 @@ begin
     limit count_max + 1);
   if cardinality(waiting) <= count_max and c.read_id < mark then
     if goethe.query_of_cursor(c) is not null or goethe.is_several(c.topics) then
+      -- Matching events may be rare, so the search ends at the id up to which it stays cheap.
       through := goethe.reach_of(search, c.read_id, mark);
     end if;
     -- Redacted events do not wait, so the search goes on behind a page that has some.
@@ -77,6 +80,7 @@ begin
       select
         array_agg(goethe.backlog_job(limit_by, e, false)) filter (
           where not goethe.is_redacted(e)
+            -- A cursor that this one has inherited from may have finished the event.
             and not goethe.was_finished(c.number, e.topic, e.id)) as jobs,
         count(*) filter (where goethe.is_redacted(e)) as redacted,
         max(e.id) as last_id

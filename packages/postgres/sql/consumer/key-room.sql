@@ -1,9 +1,13 @@
 -- How many jobs of a limit key may start, by the concurrency and the rate of `limitEach`.
--- key-limits.sql explains the keys and their states.
+-- A limit key is the hash of a value. It is open if it may start a job in its turn, full while it
+-- waits for the end of a lease, and delayed while it waits for its rate; see key-limits.sql.
 --
 -- The leases of a key use its concurrency. For its rate, `key_starts` has a row for each job that
 -- has started, until that start leaves the longest window. Times are those of the cursor, and `f`
--- has its floors; see floors.sql.
+-- has its floors: values that no live row is below, at which searches begin; see floors.sql.
+--
+-- `later` adds milliseconds to a time in nanoseconds. `with fixed plans` stands for settings that
+-- give each statement one plan; see sql/README.md.
 
 -- The starts of a key are numbered from 1, so that a subtraction counts those in a window.
 create function goethe.last_start(of_cursor bigint, of_key text) returns bigint

@@ -4,7 +4,10 @@
 --
 -- Three columns of the cursor give a reason when they change. `team` is the session of its workers.
 -- `moves` grows when a seek or a new order ends the leases, and `wakes` when a call leaves work for
--- others.
+-- others. `stale_keys_after` is set while deliveries need new keys after a change of `limitEach`.
+--
+-- `mark` and `last_mark` are the id up to which readers may see events. `with fixed plans` stands
+-- for settings that give each statement one plan; see sql/README.md.
 
 -- Whether the cursor's topics may have events that it has not read. It answers true rather than
 -- search many topics.
@@ -115,6 +118,7 @@ declare
   is_enough boolean;
   answers boolean[] := '{}';
 begin
+  -- This waits only for a transaction that has locked all cursors, such as an erasure.
   perform goethe.share_cursors();
   for worker in
     select *

@@ -5,8 +5,11 @@
 -- has a `team`.
 --
 -- The `team` of a cursor is the session that its workers share. It is null for a plain cursor.
+-- `last_mark` is the id up to which readers may see events. `with fixed plans` stands for settings
+-- that give each statement one plan; see sql/README.md.
 
--- The dead letters that are settled, although the cursor of notes has not reached them. Other
+-- A dead-letter topic records its retried or discarded (settled) letters with a cursor of notes.
+-- These are the dead letters that are settled, although that cursor has not reached them. Other
 -- cursors have none.
 create function goethe.settled_ahead(c goethe.cursors) returns setof goethe.letters
 language sql stable as $$
@@ -68,6 +71,7 @@ declare
   query jsonb := request->'query';
   mark bigint := goethe.last_mark();
   after bigint := coalesce(c.read_id, 0);
+  -- The topics that a newer cursor of this consumer has inherited are ceded, and do not count.
   own_topics text := coalesce(goethe.topics_left(c), request->>'topics');
   lag bigint;
   page record;

@@ -7,6 +7,9 @@
 --
 -- The log's point is its last span, its last id and the number of its last change. A change is a
 -- transaction that has changed cursors, deliveries or scheduled events.
+--
+-- `last_mark` is the id up to which readers may see events, which may be behind `last_id`.
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- Differs between any two servers, starts of a server, databases and restores of a dump, and after
 -- a TRUNCATE of the events.
@@ -45,6 +48,7 @@ end $$;
 create function goethe.continue_history() returns void language plpgsql as $$
 begin
   if goethe.is_span_open() then return; end if;
+  -- This is the log's lock, which appends take too.
   perform pg_advisory_xact_lock('goethe.log'::regclass::oid::int, 0);
   perform goethe.refuse_during_import();
   -- Another transaction may have begun the span while this one waited for the lock.

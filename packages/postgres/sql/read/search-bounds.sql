@@ -1,7 +1,8 @@
 -- Bounds the work of a search that only serves a count or a report.
 --
 -- `find` goes on until it has enough events, however rare they are. `reach_of` tells up to which id
--- that stays cheap. `path` and `key` are those of paths.sql, and a range has the ids above `after`,
+-- that stays cheap. A `path` is the index of tags, types, topics or the whole log, and a `key`
+-- names one of its ranges, as in paths.sql. Each function looks at the ids above `after`,
 -- up to and including `through`. `= any (array[key])` and the order leave the planner only the
 -- wanted index.
 
@@ -132,7 +133,7 @@ begin
   for item in 0 .. coalesce(jsonb_array_length(items), 1) - 1 loop
     if items is not null then s := jsonb_populate_record(s, items->item); end if;
     chosen := goethe.shortest_path(s, after, through);
-    -- One range may have all events of a full count.
+    -- One range may have all events of a full count, which stops once it has passed 1,000.
     entries := greatest(10000 / greatest(cardinality(chosen.keys), 1), 1001);
     foreach key in array chosen.keys loop
       case chosen.path

@@ -4,6 +4,8 @@
 -- an error about it, while they run. All consumers wait meanwhile, so each step is bounded, and
 -- finds its rows by an index.
 --
+-- A lane is the queue of the deliveries with one value of `orderBy`.
+--
 -- Lanes and the keys of `limitEach` are hashes of an event's values. A delivery loses them in the
 -- step that redacts its event. A trim cannot lock the cursors, so the last step of each erasure
 -- sweeps the topics that have lost events since the last sweep. A leased delivery keeps its values

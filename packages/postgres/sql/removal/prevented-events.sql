@@ -2,6 +2,10 @@
 -- of a trim or a deletion drops the scheduled events that its events prevent. The log would skip
 -- each of their occurrences anyway. A plain deletion keeps the recurring events; see
 -- prevented-events.ts in core.
+--
+-- An event prevents a scheduled event if it matches its `unless`, the condition. The table
+-- `waiting` has the scheduled events, and their column `search` the condition. `conflict` finds the
+-- first event between two ids that matches one.
 
 -- Whether any scheduled event has a condition.
 create function goethe.has_conditions() returns boolean language plpgsql stable as $$

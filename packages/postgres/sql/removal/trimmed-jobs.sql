@@ -10,6 +10,10 @@
 --
 -- A leased delivery keeps its lanes until its lease ends; see erased-work.sql. A delivery that has
 -- only a key of `limitEach` keeps nothing back, so a trim leaves it to the workers.
+--
+-- A lane is the queue of the deliveries with one value of `orderBy`. `valued_deliveries` are those
+-- with a lane or such a key, and `gone_through` is the id up to which a topic has lost its events.
+-- `with fixed plans` stands for settings that give each statement one plan; see sql/README.md.
 
 -- A trim that has had no step for half a minute counts as abandoned.
 create function goethe.is_stepping(one goethe.running_trims) returns boolean

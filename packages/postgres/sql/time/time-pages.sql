@@ -1,6 +1,10 @@
 -- Packs the entries of a list into pages. With its index, a row of `time_entries` takes about 125
 -- bytes, and each further entry in it takes 16.
 --
+-- The log, and each topic, type and tag, has a list of its events that are out of order. An entry
+-- is the time (`at`) and the id of one. Its `ordered_id` says that all events of the list between
+-- that id and its own are out of order; see time-lists.sql.
+--
 -- A page is one row. `at` and `id` are its last entry, and `earlier_ats` and `earlier_ids` have the
 -- others in ascending order, or are null. The pages of a list do not overlap. So the first row at
 -- or behind an entry is the only one that can have it. Search a list with `listed` or `page_for`,
