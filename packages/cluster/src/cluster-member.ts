@@ -41,6 +41,7 @@ export interface ClusterCounters extends ReplicaCounters {
 }
 
 export class ClusterMember {
+  // The parts run the member: its storage, its replica, the gossip, and the transport to the other members.
   readonly #parts: MemberParts
 
   private constructor(parts: MemberParts) {

@@ -116,6 +116,7 @@ export class LevelStore implements ProjectionStore<LevelTransaction> {
   }
 }
 
+/** The version that queries read, the one that is being built, and the replaced ones that a rollback may need. */
 function neededVersions(state: string | undefined): (number | undefined)[] {
   const { current, next, kept = [] } = decodeVersions(state) ?? {}
   return [current, next, ...kept].map((progress) => progress?.version)

@@ -2,6 +2,10 @@
  * Decides what each transaction of a projection does: create a version of the read model, apply events, publish the
  * version, or roll back to it. Each decision is made inside the transaction, from the stored state, so several
  * instances can run at once. A step is one call of the program's `create`, `apply`, `applyRedacted` or `publish`.
+ *
+ * The state has a `Progress` for each version. Queries read `current`, while `next` is built beside it until it is
+ * published. `kept` has the replaced versions that `mayReturn` in a rollback. A version is *broken* if the program has
+ * ended a transaction itself, so that the read model may have changes that its position does not count.
  */
 import { GoetheError, type LogEvent } from '@goethe/core'
 import { EndedTransaction, brokenError } from './ended-transaction.js'
@@ -56,6 +60,7 @@ export interface Batch {
   readonly mayPublish: boolean
 }
 
+/** The end of the topics when a version began, and whether trims had left no gap between their events by then. */
 type Start = Pick<Progress, 'since' | 'beganWhole'>
 type History = Pick<LogHistory, 'endId' | 'isWhole'>
 
@@ -65,6 +70,7 @@ export class ReadModel<Transaction> {
   ownLastId: bigint | undefined
   readonly #store: ProjectionStore<Transaction>
   readonly #options: CheckedProjection<Transaction>
+  /** True if a new version can be built beside the one that queries read. */
   readonly #isSeparate: boolean
   /** What the stored progress tells other versions about this one. */
   readonly #traits: Pick<Progress, 'mayReturn' | 'hold'> & { source: Source }

@@ -5,7 +5,7 @@ import { bucketError } from '../objects/bucket-error.js'
 
 /** What the log does with its bucket: it writes it, or follows it. */
 interface Role extends LogBucket {
-  /** See `Database.confirm`. */
+  /** Resolves once the database has everything that was acknowledged to any client before the call. */
   confirm(): Promise<void>
   beginClose?(): void
   close(): Promise<void>
@@ -26,6 +26,7 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
 
   constructor(directory: string, options: SegmentLevelOptions) {
     const views = { keyEncoding: 'view', valueEncoding: 'view' }
+    // With `ownsHold`, the store leaves it to the bucket's code to move its upload position.
     super(directory, { ...options, ...views, writtenOnce: writtenOncePrefixes, ownsHold: true })
     Object.assign(this.supports, { confirm: true })
   }

@@ -30,7 +30,7 @@ type Clients = Required<Pick<FromIniInit, 'clientConfig' | 'parentClientConfig'>
 interface Source {
   readonly name: string
   readonly advice: string
-  /** True if its provider does not tell an outage from a refusal. */
+  /** True if each failure counts as transient, because its provider does not tell an outage from a refusal. */
   readonly mayPass?: boolean
   ask(): Promise<BucketCredentials>
 }
@@ -95,8 +95,9 @@ function sourceOf(profile: AwsProfile, search: AwsSearch): Source {
   }
 }
 
-/** Configures the clients with which the providers ask STS and SSO. */
+/** Configures the clients with which the providers ask STS and SSO. `asksIssuer` is true if they will ask either. */
 function clientsOf(profile: AwsProfile, region: string, asksIssuer: boolean): Clients {
+  // The SDK does not know AWS_DEFAULT_PROFILE, so it would take the endpoints from another profile.
   if (asksIssuer && profile.misleadsSdk) {
     throw new NoCredentials(
       `the profile '${profile.name}' or the default one has settings for endpoints, so set AWS_PROFILE ` +

@@ -1,4 +1,9 @@
-/** Sends HTTP requests, and ends each one that stops moving: at the lookup, the handshake, the upload or the answer. */
+/**
+ * Sends HTTP requests, and ends each one that stops moving: at the lookup, the handshake, the upload or the answer.
+ *
+ * A connect that waits keeps the process alive. So all connects of the process pause together now and then, which lets
+ * a finished program end. Such a pause is a *gap*. A request that it interrupts has sent nothing, and begins again.
+ */
 import http from 'node:http'
 import https from 'node:https'
 import { type Socket, isIP } from 'node:net'

@@ -31,7 +31,7 @@ export async function intactCheckpoints(bucket: Bucket, first = 1): Promise<Chec
   const found: Checkpoint[] = []
   for (const number of await checkpointNumbers(bucket, first)) {
     const checkpoint = await getCheckpoint(bucket, number).catch(ifDamaged(null))
-    // A collection has deleted it, so there is a newer one.
+    // Garbage collection has deleted it, so there is a newer one.
     if (checkpoint === undefined) return intactCheckpoints(bucket, number + 1)
     if (checkpoint !== null) found.push(checkpoint)
   }
@@ -48,6 +48,7 @@ export async function earliestTime(
     if (checkpoint !== undefined) return checkpoint.link.time
   }
   const first = intactLink(bucket, 1, await bucket.get(names.link(1)))
+  // A link with a gap has writes before it that the chain lacks, so a restore cannot begin there.
   return first?.gap === 0 ? first.time : undefined
 }
 
@@ -75,6 +76,7 @@ export async function firstLink(bucket: Bucket): Promise<Link | undefined> {
   if (other === undefined) return undefined
   const link = (await intactCheckpoints(bucket))[0]?.link ?? (await getLink(bucket, 1))?.link
   if (link !== undefined) return link
+  // Only a log has numbered objects, or the object in which a new writer asks for the bucket (`knock`).
   if (!Number.isNaN(numberIn(other.name)) || other.name === names.knock)
     throw bucket.damage(names.link(1), 'is missing')
   throw unusable(bucket.url, `it has other objects, such as ${other.name}; use an empty prefix`)

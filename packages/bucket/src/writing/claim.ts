@@ -55,6 +55,7 @@ export async function claim(
   claimant: Claimant,
 ): Promise<ChainWriter> {
   const { bucket, rollLinks } = settings
+  // This tests that only one of several writers can create an object: in three races for a new prefix, or else in one.
   await probe(bucket, reader.reached === undefined ? 3 : 1)
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const seen = reader.reached?.link
@@ -70,11 +71,13 @@ export async function claim(
     chain.positionOf = claimant.positionOf
     chain.knownUntil = claimant.knownUntil
     chain.logId ??= claimant.logId
+    // `since` tells restores that the earlier links have all writes that were acknowledged before this time.
     if (last === undefined || (await claimant.isComplete?.(last))) chain.since = bucket.now()
     try {
+      // A gap says that the chain lacks writes, so readers need a checkpoint to get beyond this link.
       const link = await chain.append({ kind: 'claim', opensGap: claimant.needsCheckpoint() })
       await noteClaim(bucket, link)
-      // Otherwise the number was free only because a collection had deleted its link.
+      // With a checkpoint from here on, the number was free only because garbage collection had deleted its link.
       if ((await checkpointNumbers(bucket, link.number)).length === 0) {
         if (link.number === 1 && link.gap === 0)
           await bucket.create(names.checkpoint(1), seal({ link, parts: [], bytes: 0 }).bytes)

@@ -139,12 +139,14 @@ async function readFile(
     ...options,
     needsJson: parser.needsJson,
     namedColumn: parser.namedColumn,
+    // A row of units below the header is an error, unless the command would not store it anyway.
     skipsLabels: skip > 0 || (leftOut !== undefined && options.timeField !== undefined),
     followsRecords: reading.hasRecords,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
     onLargeValue: continuesAfterBadRow ? onLargeValue : undefined,
     onBadRow: (error: InputError, row: BadRow) => {
       passUnreadableRow(sink, error, row)
+      // The parser must hear of each bad row, because it tells the two passes of a repeated hour apart by the order.
       parser.passOver()
     },
   }
@@ -297,6 +299,7 @@ export function nameOfInput(file: string): string {
 function passUnreadableRow(sink: EventSink, error: unknown, bad: BadRow): void {
   if (!isOfOneRow(error)) throw error
   const { leftOut, onBadRow } = sink
+  // A stray quotation mark may have joined several rows into this one, so leaving it out could lose good ones.
   if (bad.row?.mayJoinRows) passBadRow(sink, leftOut ? withAdvice(error, joinedRowsAdvice) : error)
   else if (leftOut) leftOut.add(error, bad)
   else if (onBadRow) onBadRow(error, true)

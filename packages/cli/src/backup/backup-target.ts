@@ -135,6 +135,7 @@ async function directoryTarget(
       if (last !== undefined) checkSameLog(directory, last, result)
       if (newest !== undefined) checkNotOlder(directory, newest, result)
       const before = await newestWithEnd(directory, result)
+      // An increment without events is kept only if its other records, such as cursors, differ from the last backup's.
       const isIdle = last !== undefined && result.events === 0
       if (isIdle && before && (await hasSameRecords(join(directory, before.file), end.bytes)))
         return undefined

@@ -159,6 +159,7 @@ async function list(
   } else {
     await notes.line(`no dead letters in ${escapeControls(topic)}`)
   }
+  // `returned` counts the retried or discarded letters whose sequences the log has not reported.
   if (letters.length > 0 && returned > 0) {
     await notes.line(`The list may include ${plural(returned, 'retried or discarded event')}`)
   }

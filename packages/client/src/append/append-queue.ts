@@ -64,6 +64,8 @@ export class AppendQueue implements CallerCount {
       lane.listed = false
       if (!lane.ready) continue
       const group = lane.take()
+      // A barrier is a group that the server may refuse because of one of its callers. The others would then be sent
+      // again, so the groups that must come after it wait for its response.
       if (group !== lane.barrier) this.#releaseFollowers(group)
       this.#enqueueIfReady(lane)
       if (group.waiting > 0) return group
@@ -127,6 +129,7 @@ export class AppendQueue implements CallerCount {
       return
     }
     for (const { topic } of [part, ...part.also]) {
+      // `seal` lets no further append join the lane's waiting groups, and returns the last one to wait for.
       follow(group, this.#lanes.get(topic)?.seal())
       this.#lastOfSeveral.set(topic, group)
     }
@@ -171,6 +174,7 @@ export class AppendQueue implements CallerCount {
   }
 }
 
+/** Keeps a group from being sent before an earlier one of any lane. */
 function follow(group: Group, earlier: Group | undefined): void {
   if (earlier === undefined) return
   earlier.followers ??= []

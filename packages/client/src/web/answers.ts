@@ -88,7 +88,8 @@ export function afterSilence(error: GoetheError): GoetheError {
 
 /**
  * Reads the error of a response whose status is not a success. Once requests have worked, a foreign 404 comes
- * from a gateway that lacks its route for a while.
+ * from a gateway that lacks its route for a while. With `mayLackRoute`, a gateway need not pass this route at all, so
+ * its 404 or 501 is no outage.
  */
 export function errorOfAnswer(
   url: string,

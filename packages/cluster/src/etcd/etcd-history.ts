@@ -67,8 +67,10 @@ export class EtcdHistory {
 
   /** Whether only this key was written since its creation, and no other key is left from before. */
   async #isAlone({ createRevision, version }: KeyValue, revision: bigint): Promise<boolean> {
+    // etcd's revision counts the writes of all keys, and a key's `version` counts its own.
     if (revision - createRevision + 1n !== version) return false
     if (createRevision === firstWriteRevision) return true
+    // In etcd, this range stands for all keys.
     const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), countOnly: true }
     try {
       return (await this.#client.call(range, create(RangeRequestSchema, all))).count === 1n

@@ -17,12 +17,14 @@ const keptMs = 30_000
 /** The most transfers at a time. Each keeps old data of the store alive. */
 const sessionsMax = 4
 
+/** One transfer. After a broken connection, the receiver names its id to continue with the same snapshot. */
 interface Session {
   readonly id: string
   readonly store: AppliedStore
   readonly snapshot: AbstractSnapshot
   readonly applied: JournalPosition
   busy: boolean
+  /** Cancels the timer that ends an idle session. */
   forget: () => void
 }
 
@@ -34,7 +36,10 @@ interface SnapshotSenderOptions {
   newId(): string
 }
 
-/** Sends the store of a leader to members that are too far behind (rule 10), and any store to a member that heals. */
+/**
+ * Sends the store of a leader to members that its journal no longer reaches (rule 10 in docs/internals/replication.md).
+ * A member that *heals* replaces its damaged store, and may ask any member for that.
+ */
 export class SnapshotSender {
   readonly #options: SnapshotSenderOptions
   readonly #sessions = new Map<string, Session>()

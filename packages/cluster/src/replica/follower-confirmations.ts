@@ -15,6 +15,7 @@ import type { Follower } from './follower.js'
 import type { Confirmed } from './messages.js'
 
 interface Waiting {
+  /** The number by which the member knows this read. */
   readonly confirmation: number
   readonly sinceMs: number
   /** The first request that was sent after this read began to wait. */
@@ -55,6 +56,7 @@ export class FollowerConfirmations {
     if (request > this.#request) return
     if (request === this.#request) this.#requestedMs = undefined
     for (const one of this.#waiting) {
+      // The rule asks whether the read's request is this one or an earlier one.
       if (rules.isAnswered(one.request, request)) one.lsn ??= lsn
     }
   }

@@ -78,6 +78,7 @@ export class Roles {
 
   /** Ends a role whose epoch is below what this member has promised or seen. */
   refuseLower(): void {
+    // The fence is the highest epoch that this member has seen, tried to win, or granted to another.
     const { fence } = this.#context.facts
     if (this.#leader !== undefined && this.#leader.epoch < fence) this.#stepDown()
     if (this.#follower !== undefined && this.#follower.epoch < fence) this.#follower = undefined
@@ -108,6 +109,7 @@ export class Roles {
    */
   leave(): void {
     const { namedLeader } = this.#context.options
+    // With `namedLeader`, the configuration names the only member that may lead.
     const isAnswered = namedLeader === undefined || this.takeover.hearsLeader
     if (this.#follower !== undefined && isAnswered) this.#follower.leave()
     else this.#context.emit({ type: 'stopped' })
@@ -122,7 +124,7 @@ export class Roles {
     return this.#halted === undefined && this.takeover.mayBeChosen && mayBeginAnew
   }
 
-  /** An operator wants this member to lead: see `Takeover.recover`. */
+  /** An operator wants this member to lead, although it may lack acknowledged entries. It tries until the deadline. */
   recover(deadlineMs: number): void {
     if (!this.mayRecover) return
     // If another member had led since, the in-sync members would no longer answer this one.
@@ -140,7 +142,7 @@ export class Roles {
     return { code: 'NOT_LEADER', leader: address ?? leader?.address }
   }
 
-  /** Ends this member's part in replication. */
+  /** Ends this member's part in replication. `reopen` says that opening its files again may help. */
   halt(reason: string, reopen: boolean): void {
     if (this.#halted !== undefined) return
     this.#halted = reason

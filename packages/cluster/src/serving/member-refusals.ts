@@ -50,6 +50,7 @@ export class MemberRefusals {
     // A member that follows no leader may still know from gossip which member accepts writes.
     const leader = followed ?? members?.leaderSince(replica!.epoch)
     const isSilent = replica?.role === 'follower' && !replica.hearsLeader
+    // If the configuration names the leader, no other member takes over.
     const isNamed = replica?.namedLeader !== undefined
     if (leader === undefined || leader.self || (isSilent && isNamed)) {
       if (replica === undefined) return this.unavailable('This member is starting')
@@ -101,6 +102,7 @@ export class MemberRefusals {
 
   #leaderless(what: string, status: LeaderSeen): GoetheError {
     const message = `${what}; ${whoTakesOver(status)}`
+    // The problem passes only if another member will soon lead without help.
     return isTakenOver(status) ? this.unavailable(message) : this.lasting(message)
   }
 }

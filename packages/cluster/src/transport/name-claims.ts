@@ -1,6 +1,8 @@
 /**
  * Decides which process may use a member's name when several claim it.
  *
+ * An incarnation is the id of one run of a member's process.
+ *
  * A restarted member has a new incarnation, and replaces its former connections at once, because
  * their end may not have been noticed yet. But two running processes with the same name would
  * replace each other again and again, and neither could work. These rules decide between them:

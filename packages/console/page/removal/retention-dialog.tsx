@@ -36,6 +36,7 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
   const isCurrent = !may('read', topic) || (description !== undefined && problem === undefined)
   const [typed, setTyped] = useState<{ [Name in keyof Retention]?: string }>({})
   const texts = limits.map(({ name, print }) => {
+    // A huge `count` is no limit, but a mark on the retention of dead letters. `withoutMark` drops it.
     const value = withoutMark(description?.retention ?? null)?.[name]
     return typed[name] ?? (value === undefined ? '' : print(value))
   })

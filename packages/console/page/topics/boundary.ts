@@ -72,11 +72,13 @@ export async function boundaryOf(
 }
 
 function atTime(time: bigint): Boundary {
+  // The id 0 comes before all events of a millisecond. Only an id can divide one, and no id is before 1970.
   const id = time < 0n || time % nanosecondsPerMs === 0n ? '0' : String(time)
   return { place: { id, time: timeOfId(String(time)) }, bound: time, kind: 'time' }
 }
 
 function atEvent(event: EventPlace): Boundary {
+  // `receiptOf` gives the time of arrival only for a late event.
   const isInOrder = receiptOf(event) === undefined
   const bound = isInOrder ? BigInt(event.id) : BigInt(Date.parse(event.time)) * nanosecondsPerMs
   return { place: { id: event.id, time: event.time }, bound, isLate: !isInOrder, kind: 'event' }

@@ -32,6 +32,7 @@ const nothing: Arrivals = { events: [], count: 0, gaps: 0 }
 interface LiveEventsProps {
   /** It must not change. */
   readonly filter: EventFilter
+  /** True while the user reads in the table, which then stands still. */
   readonly isReading: boolean
 }
 
@@ -41,6 +42,7 @@ export function LiveEvents({ filter, isReading }: LiveEventsProps): JSX.Element 
   const [isPaused, setIsPaused] = useState(false)
   const isHeld = isPaused || isReading
   const shown = useHeld(arrivals, isHeld)
+  // The events are read again whenever this text changes, which it does with each removal and each pause.
   // A removal may also have reached the events that were held back.
   const events = useCurrentEvents(
     filter,

@@ -36,6 +36,7 @@ const namedOperationsMax = 10
 
 /** A button for each workflow among the runs. */
 export function RetryAll({ topic, tag, runs }: RetryAllProps): JSX.Element {
+  // An undone run cannot be retried. A child is retried through its parent, unless it has stopped among its own undos.
   const workflows = new Set(
     runs.flatMap(({ workflow, parent, isUndone, isUndoing }) =>
       (parent && !isUndoing) || isUndone ? [] : (workflow ?? []),

@@ -77,6 +77,7 @@ export type SchemaDefinition =
 
 interface Declared extends Partial<TaggedSchema & SchemaWithOutput> {
   readonly earlier?: readonly StandardSchemaV1[]
+  /** A next version that only readers get so far, while appends keep the present one. */
   readonly prepared?: {
     readonly schema: StandardSchemaV1
     readonly upcast: Upcast
@@ -320,6 +321,7 @@ export class EventSchema {
   #read(event: LogEvent, subject: string, mayWarn: boolean): unknown {
     const mark = markOf(event)
     const version = versionOf(event, mark)
+    // An output that the schema would change has a `schemaVersion` such as '2 (output)'. A valid mark gives the number.
     if (version === outputVersion(this.version)) return this.#unchanged(event, subject)
     if (!Number.isSafeInteger(version) || Number(version) < 1 || Number(version) > this.version) {
       const message = `version ${describeValue(version)} is unknown; the present one is ${this.version}`

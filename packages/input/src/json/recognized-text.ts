@@ -79,6 +79,7 @@ function formatOfStart(start: Uint8Array, isPipe: boolean): 'lines' | 'json' | u
  * not wait for its end, and a file of them need not fit into memory.
  */
 function mayWait({ doubtful }: LeadingRemarks, text: Uint8Array, isPipe: boolean): boolean {
+  // `doubtful` counts the remarks that may also be data.
   return isPipe ? doubtful < 2 && text.length < pipeRemarkBytesMax : text.length < lineBytesMax
 }
 

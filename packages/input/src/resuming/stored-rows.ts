@@ -25,7 +25,10 @@ interface Period {
   readonly startMs: number
   /** The earliest and the latest time of its events. */
   span?: readonly [number, number]
-  /** It takes a second reading, so it is made only when a row within the span has no event with its bytes. */
+  /**
+   * Finds the events that --number-field or a schema may have made of a row, in other bytes. It takes a second reading,
+   * so it is made only when a row within the span has no event with its bytes.
+   */
   rewritten?: RewrittenRows
   /** The sequences of the events that no row has taken, by their digests. Several are in descending order. */
   sequences?: Map<number, number | number[]>

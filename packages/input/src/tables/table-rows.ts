@@ -75,6 +75,7 @@ export class RowSplitter {
     // The option `comment` of csv-parse takes only one prefix, and no indented line.
     const [first, ...more] = this.#comment ? String(text).split(this.#comment) : []
     const rows = this.#parse(more.length === 0 ? text : Buffer.from(first!))
+    // `more` alternates between a comment and the text behind it. Within an open quoted value, a comment is data.
     for (let at = 0; at < more.length && (!this.error || this.isInQuotes); at += 2) {
       const comment = this.error ? more[at]! : ''
       for (const row of this.#parse(Buffer.from(comment + more[at + 1]!))) rows.push(row)

@@ -47,6 +47,7 @@ const shorthands: Readonly<Record<string, string>> = {
   '%l': '%I',
 }
 
+// These find a zone that a format has as fixed text: an offset other than zero, or an id such as Europe/Berlin.
 const offsetInFormat = /(?<=%[MSfp] ?\(?|UTC|GMT)[+-](?=0*:?0*[1-9])\d\d?(?::?\d\d)?/
 const zoneIdInFormat = /(?<!%)\b(?!Etc\/(?:UTC|GMT)(?![+-]))[A-Z][A-Za-z]+(?:\/[A-Z][\w+-]+)+/
 

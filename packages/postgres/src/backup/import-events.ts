@@ -15,6 +15,7 @@ class Batch {
   add({ id, sequence, topic, payload, attributes }: LogEvent): void {
     const row = [String(id), sequence, rowOf(attributes, this.payloads.length, payload.length)]
     const origin = originOf({ attributes })
+    // A dead letter also names the consumer that has failed, and that consumer's topics.
     if (origin !== undefined) row.push(origin.consumer, topicsOf(origin))
     if (this.topics.get(topic)?.push(row) === undefined) this.topics.set(topic, [row])
     this.payloads.add(payload)

@@ -90,6 +90,7 @@ export class WorkerCalls {
     reportLoss(context, answer.lost)
     for (const [index, settlement] of sent.entries()) {
       const refusal = answer.refused[index]
+      // To bury an event is to make its dead letter. After a redaction, that needs the event as it is now.
       if (refusal === 'redacted') await this.#buryAgain(settlement)
       else if (refusal === 'ended') settlement.onEnd?.(deliveryEndedError())
       else this.#confirm(settlement)

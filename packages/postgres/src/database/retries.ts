@@ -40,7 +40,10 @@ export class Retries {
     this.#deadlineMs = deadlineMs
   }
 
-  /** `assertWanted` runs before each attempt, and ends the call if it throws. A write must not have it. See `attempt` for `spareAfterMs`. */
+  /**
+   * `turn` is the call's class in the queue for the pool. `assertWanted` runs before each attempt, and ends the call if
+   * it throws. A write must not have it. After `spareAfterMs` at a full pool, an attempt takes the spare connection.
+   */
   run<Result>(
     kind: CallKind,
     work: Work<Result>,
@@ -76,6 +79,7 @@ export class Retries {
     spareAfterMs: number | undefined,
   ): Promise<Result> {
     const leftMs = countdown(this.#deadlineMs)
+    // After this long without an answer, an attempt asks the server whether its connection has gone silent.
     let patienceMs = quietMs
     let mayHaveHappened = false
     // Later attempts only find a server that is down, and this tells why.
@@ -91,6 +95,7 @@ export class Retries {
       const { error, wasSent, gaveUp } = outcome
       // An attempt that was cut off might have failed like the one before, and only that one has told why.
       if (failures === 0 || gaveUp === undefined) cause = error
+      // A panic has stopped the whole server. Its recovery may keep the call's commit, so it is no refusal.
       if (isPanic(error)) panic = error
       const refusal = isPanic(error) ? undefined : refusalOf(error, wasSent)
       // A refusal says nothing about an earlier attempt, so only a success can settle that one.

@@ -2,6 +2,9 @@
  * Tells the readers and consumers of a process when the log has changed. All of them share one poll, which runs
  * only while somebody waits. The process's own appends wake their readers without a poll. Its other writes, and the
  * notifications of other processes, start the next poll at once.
+ *
+ * The *mark* is the id up to which readers may see events. A `change` is the number of the last transaction that has
+ * changed cursors or scheduled events. An `Interest` waits for events after an id, for another `change`, or for both.
  */
 import { readsTopic } from '@goethe/core/internal/arguments'
 import { type GoetheError, closedError, isGoetheError } from '@goethe/core/internal/basics'
@@ -57,6 +60,7 @@ export class Watcher {
   #last: { mark: bigint; change: number } | undefined
   /** The last id of the previous poll, marked or not. */
   #storedId = 0n
+  /** The appends and changes of this process since the last poll began. Once it is full, a poll replaces it. */
   #own = new OwnWrites()
   #polledAtMs = performance.now()
 

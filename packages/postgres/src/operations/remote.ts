@@ -72,23 +72,30 @@ export interface Held {
 
 /** What differs between the steps of a worker. */
 export interface StepRequest {
+  /** The program has begun the deliveries up to this number. */
   readonly begunTo?: number | undefined
   readonly claim?: StepClaim | undefined
+  /** Gets the next deliveries above this number again, if there are any, instead of new ones. */
   readonly resendAfter?: number | undefined
   readonly lease?: string
+  /** How many events the program waits for, and how many more it would prefetch. */
   readonly wanted?: number
   readonly ahead?: number
   readonly aheadMs?: number | undefined
   readonly searches?: Flag
+  /** Leaves the other workers their share of a few events. */
   readonly shares?: Flag
+  /** Only the first lease counts an attempt. */
   readonly beginsOne?: Flag
   /** The last delivery that the program has received. */
   readonly leaves?: number
   readonly timesOut?: Flag
+  /** The settlements that make dead letters. */
   readonly burials?: readonly SettlementRow[]
 }
 
 export interface StepClaim {
+  /** The number of the request. The claim fails if a later one has come first. */
   readonly turn?: number | undefined
   /** The deliveries after this number have not arrived. They go back, unless the step resends them. */
   readonly received?: number | undefined

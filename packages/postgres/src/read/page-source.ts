@@ -6,6 +6,9 @@
  * loop rejects. A live read waits for the watcher at the end, and goes on through an outage of the database.
  *
  * A period begins as a read by ids. If its first page finds events out of order in its topics, it goes by their times.
+ *
+ * The *mark* is the id up to which readers may see events. A page `isFull` if more events may follow it. Its `removal`
+ * numbers the log's last removal, so that a later page can tell of those since.
  */
 import { type AbortSignalLike, type LogEvent, onAbort } from '@goethe/core/internal/api'
 import type { CheckedQuery, CheckedTopics } from '@goethe/core/internal/arguments'
@@ -48,11 +51,11 @@ export interface SourceOptions {
   readonly signal: AbortSignalLike | undefined
   /** The sort keys that bound a period. With `emptyPeriod`, the source ends at once if it `hasFoundTimes`. */
   readonly period?: Places | undefined
-  /** See `PageRequest`. */
+  /** True if a read by time also gets the events that exceed the age of their topic's retention. */
   readonly expired?: boolean | undefined
-  /** See `ReaderBounds`. */
+  /** True if the read must reject when a trim removes events that it has not reached. */
   readonly refusesGaps?: boolean | undefined
-  /** See `OpenSource`. */
+  /** Only for `toArray`: whether its result has an event of a topic so far. Only the trims of such topics count. */
   readonly hasEventOf?: ((topic: string) => boolean) | undefined
   /** Called with whether the first page was the whole read. */
   readonly onFirstPage?: ((isWhole: boolean) => void) | undefined

@@ -174,6 +174,7 @@ function fieldsOfTime(time: bigint): TimeFields {
 }
 
 function expectationSize(expect: Expectation): number {
+  // A flag takes 2 bytes with its tag, and an id 9. 'exists' has both; see `writeExpectation`.
   if (expect === 'empty') return 2
   if (expect === 'exists') return 11
   return typeof expect === 'bigint' ? 9 : 1 + varintSize(expect)

@@ -61,6 +61,7 @@ export const projectionOperations = {
 function stateToMessage(
   report: Pick<ProjectionReport, 'state' | 'instance'>,
 ): Pick<messages.ProjectionReport, 'state'> | { instance: messages.ProjectionInstance } {
+  // The enum of the protocol has the same order, but its 0 means that the state is missing.
   const state = projectionStates.indexOf(report.state) + 1
   const instance = checkInstance(report.instance)
   if (instance === undefined) return { state }

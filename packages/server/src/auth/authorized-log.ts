@@ -197,6 +197,8 @@ class AuthorizedLog implements ServedLog {
     const selector = checkReadTopics(topics)
     this.#checkSelector('read', selector)
     if (typeof topics === 'string') this.#checkPosition(topics, options?.from)
+    // A caller who may read `jobs/*` need not have the right to `jobs/dead-letters`, which belongs to `jobs`. With
+    // `ownLetters`, the read has only the letters of the topics that its prefix selects.
     const isLimited =
       options?.deadLetters === true &&
       selector.type === 'prefix' &&

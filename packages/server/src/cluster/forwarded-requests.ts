@@ -103,6 +103,7 @@ export class ForwardedRequests {
 const handlers = new Map<string, Handler>([
   handlerEntry(methods.append, (call, part) => append(call, asChecked(part))),
   handlerEntry(appendAllMethod, (call, parts) => appendAll(call, parts.map(asChecked))),
+  // A follower serves reads itself, but the leader's lists of cursors and projections also tell what is running.
   ...unaryServices
     .filter(
       ({ kind, method }) =>

@@ -110,7 +110,8 @@ export class Admission {
 
   /**
    * Changes the number of admitted bytes from `before` to `count`, for messages that arrive in
-   * pieces. Throws GOETHE_LIMIT if too many are in flight.
+   * pieces. Throws GOETHE_LIMIT if too many are in flight. Without authentication, each caller is `everybody`, who has
+   * no share of its own.
    */
   resize(before: number, count: number, caller?: Identity): void {
     const more = count - before

@@ -20,17 +20,18 @@ const classic = ClassicLevel.prototype as unknown as Record<
 
 interface PlainLevelOptions {
   createIfMissing?: boolean
-  /** See `SegmentLevelOptions.checkPath`. */
+  /** Throws if the path no longer leads to the directory for which the caller has chosen this database. */
   checkPath?: (() => void) | undefined
 }
 
 /** The database of a directory without segments. Any `ClassicLevel` can open what it writes. */
 export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   readonly #checkPath: (() => void) | undefined
+  /** The directory that the path led to at the opening. Its `check` throws once it was removed or replaced. */
   #directory: PinnedDirectory | undefined
   /** Why the database has closed itself. */
   #loss: Error | undefined
-  /** A compaction may hide it from the next check. */
+  /** The first damage that a check has found. A compaction may hide it from the next check. */
   #damage: Error | undefined
   #lock: DirectoryLock | undefined
 
@@ -67,7 +68,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     return () => this.off('failure', listener)
   }
 
-  /** @internal See `Database.checkPlace`. */
+  /** @internal Throws if the path of the database now leads to another directory, where others may write. */
   checkPlace(): void {
     if (this.#loss !== undefined) throw this.#loss
     this.#directory?.check()
@@ -135,7 +136,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     return this.#write(() => classic.compactRange.call(this, start, end, options))
   }
 
-  /** @internal See `Database.checkTables`. */
+  /** @internal Rejects with GOETHE_CORRUPT and closes the database if a table is damaged, or was since the opening. */
   async checkTables(check?: TableCheck): Promise<void> {
     const directory = this.#directory
     if (this.#damage !== undefined) throw this.#stop(this.#damage)

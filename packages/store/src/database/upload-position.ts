@@ -2,6 +2,10 @@
  * Lets a program copy the writes of a store to a bucket. The segments are its queue, so a write costs nothing
  * more. The upload position is in `state`: behind it, the store erases and frees nothing. Otherwise erasure would
  * replace values by zeros and renew their checksums, and the copy would be wrong without any error.
+ *
+ * A *group* is one numbered write in a segment, and a `Position` lies between two groups. A group that begins with
+ * `copyMark` is a *copy*, such as a download from the bucket, and is not uploaded. The position has *lapsed* once the
+ * store has given up the groups behind it. `backlog.next` is the upload state that the next write of `state` stores.
  */
 import { crc32Of } from '@goethe/core/internal/format'
 import {

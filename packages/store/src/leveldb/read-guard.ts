@@ -25,7 +25,7 @@ interface ReadGuardOptions {
   onDamage(finding: string): Promise<Error>
 }
 
-/** A layout takes about 3 % of its table. */
+/** A layout tells which spans of a table's file a read of some keys uses. It takes about 3 % of its table. */
 const layoutBytesMax = 32 * 1024 * 1024
 
 /** Opening a table takes longer than the check of a block. */
@@ -33,6 +33,7 @@ const openTablesMax = 8
 
 export class ReadGuard {
   readonly #options: ReadGuardOptions
+  /** Reads at once while the disk is fast, and otherwise leaves the read to the thread pool. */
   readonly #pace = new Pace(2)
   readonly #layouts = new ByteCache(layoutBytesMax)
   readonly #loading = new Map<number, Promise<TableLayout | undefined>>()

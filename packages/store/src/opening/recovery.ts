@@ -1,6 +1,11 @@
 /**
  * Checks that LevelDB, `state`, the watermark and the segments agree, and prepares them for an opening. It
  * changes no file before all checks have passed, except for a flipped bit that it corrects.
+ *
+ * The segments have the store's writes, as numbered *groups*. The file `state` has the *checkpoint* (`flushed`), before
+ * which LevelDB's tables have all groups, and `isClean`, which is false from the first write until the store closes.
+ * Its *proof* is the first log that LevelDB needed at the checkpoint; earlier versions stored none. The *watermark* is
+ * a file among LevelDB's that has the last durable group, so that a lost end does not pass for a crash.
  */
 import { randomBytes } from 'node:crypto'
 import { truncate } from 'node:fs/promises'
@@ -38,7 +43,7 @@ export interface Recovered {
   /** True if some tables were not checked: the older ones of very many, or those that the log reads later. */
   readonly hasUnchecked: boolean
   readonly tables: LevelFiles['tables']
-  /** LevelDB forgets these when it opens. */
+  /** The keys whose versions a compaction has split between two tables. LevelDB forgets these when it opens. */
   readonly splits: LevelFiles['splits']
 }
 
@@ -51,6 +56,7 @@ export async function recover(
   const found = await readState(join(location, 'segments'))
   const reached = await readWatermark(location)
   if (reached !== undefined) checkState(location, found, reached)
+  // LevelDB has compacted a damaged table, so the damage now has a valid checksum.
   if (found?.copiedDamage) throw damageError(copiedDamage(location, found.copiedDamage))
   const state = found ?? newState()
   const segments = await Segments.open(directory, state, found === undefined)

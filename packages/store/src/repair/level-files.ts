@@ -17,6 +17,7 @@ import type { Versions } from './versions.js'
 /** A lost part of a table. Its keys were between `from` and `to`; undefined means no bound. */
 export interface TableHole {
   readonly file: string
+  /** Files with a lower age have the later versions of a key. */
   readonly age: number
   readonly from: Buffer | undefined
   readonly to: Buffer | undefined
@@ -30,6 +31,7 @@ export interface LevelLosses {
   readonly isListed: boolean
 }
 
+/** The age of the logs, which are newer than all tables. */
 const ofLogs = -Number.MAX_SAFE_INTEGER
 
 /** A store with segments deletes the logs of LevelDB after a crash, so `needsLogs` is false for it. */

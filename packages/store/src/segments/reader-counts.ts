@@ -13,7 +13,10 @@ interface Waiting {
   readonly run: () => Promise<void>
 }
 
-/** Knows who reads values, so that no file disappears below a reader. */
+/**
+ * Knows who reads values, so that no file disappears below a reader. Each `afterAll` begins a new generation, so its
+ * function waits only for the readers of earlier ones.
+ */
 export class ReaderCounts {
   #generation = 0
   /** The number of readers that began in each generation, in their order. */

@@ -1,4 +1,9 @@
-/** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables have all writes before it. */
+/**
+ * Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables have all writes before it.
+ *
+ * A *group* is one numbered write in a segment. The `proof` says that LevelDB needed no log before `firstLog` when the
+ * checkpoint was at that group. `hold` is the stored name of the position up to which a bucket has the groups.
+ */
 import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { assert } from '@goethe/core/internal/basics'
@@ -71,6 +76,7 @@ export class Checkpoints {
         return written
       },
     )
+    // A compaction may split the versions of a key between two tables, and an old one could then return.
     await splitKeys.mend()
     // The caller may free or erase what LevelDB no longer points to.
     await this.#checks.after()

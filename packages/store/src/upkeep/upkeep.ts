@@ -1,4 +1,12 @@
-/** Decides when an open store makes checkpoints, frees space, and erases. */
+/**
+ * Decides when an open store makes checkpoints, frees space, and erases. It also checks LevelDB's tables, and builds
+ * and merges the event index. Each of these is a background job.
+ *
+ * A *group* is one numbered write in a segment, and a *checkpoint* is the position before which the tables have all of
+ * them. The *journal* is that of a cluster, which keeps the segments that it needs. *Split keys* have versions in two
+ * tables, so that an old one could return, and `mend` writes them again. `builtTo` is undefined once the event index is
+ * complete. Space is freed for an *occasion*: the store is 'busy' with writes, 'quiet', or 'short' of disk space.
+ */
 import { setTimeout as delay } from 'node:timers/promises'
 import { GoetheError } from '@goethe/core'
 import type { BackgroundJob } from '@goethe/core/internal/level'

@@ -160,6 +160,7 @@ export class LiveEvents implements EventSource {
     if (id !== undefined) this.#request = restAfter(this.#request, BigInt(id))
     this.point = block.get('point') ?? this.point
     this.#heartbeatMs = Number(block.get('heartbeat') ?? this.#heartbeatMs)
+    // A comment line of server-sent events is a field without a name.
     if (block.get('') === 'the server stops') this.#stops = true
     this.#hasBegun = true
     this.#letAppendsGo?.()

@@ -1,6 +1,6 @@
 /**
  * The files of a member that were too damaged to open. They wait in `damaged/`, while the member starts as a new
- * store, which counts for nothing until it has every committed entry (rule 13).
+ * store, which counts for nothing until it has every committed entry (rule 13 in docs/internals/replication.md).
  */
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'

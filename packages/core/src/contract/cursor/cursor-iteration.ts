@@ -63,6 +63,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   /** The gap that `#watch` has found. The iteration returns the intact events before it, and then rejects. */
   #gap: Gap | undefined
   #hasBegun = false
+  /** What has fenced the iteration: another read of the cursor object, or a seek or a deletion (`move`). */
   #fencedBy: 'read' | 'move' | undefined
   /** A forward seek, after which the iteration needs a new reader. */
   #pendingSeek: Promise<unknown> | undefined
@@ -187,6 +188,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   /** Returns the next batch. A fenced read that can have no further event ends without an error. */
   async #take(): Promise<Step> {
     try {
+      // A seek within the last batch counts as a rewind now, unless a commit has shown that it was a skip.
       if (this.givesArrays) this.#read.fence.noteArrayDone(this)
       const events = await this.#fetch()
       if (this.hasEnded) return { done: true, value: undefined }

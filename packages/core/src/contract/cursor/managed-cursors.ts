@@ -106,6 +106,7 @@ async function projectionOf(
   log: CursorCatalog,
   { topic, consumer }: CursorName,
 ): Promise<CursorManager | undefined> {
+  // The name of a projection's cursor is a fixed prefix and the projection's name.
   if (!consumer.startsWith(holdOfProjection(''))) return undefined
   const named = (await log.projections()).filter(({ name }) => holdOfProjection(name) === consumer)
   const own = named.filter(({ topics }) => nameOf(topics) === topic)
@@ -164,6 +165,7 @@ async function journalOf(
 async function isJournal(log: CursorCatalog, topic: string): Promise<boolean> {
   if (!(await hasHold(log, topic, 'keeper'))) return false
   const [first] = await log.read(literally(topic), { match: journalMarks, limit: 1 }).toArray()
+  // A cursor's name proves nothing, so the topic must also have an event that only workflows write.
   return isJournalMark(first)
 }
 

@@ -99,6 +99,7 @@ export class Tally<State> {
     this.last = event
     if (this.#failure !== undefined || this.#isCopy(event)) return
     if (this.#end !== undefined && placeAt(event.time.getTime(), id) >= this.#end) return
+    // Retention redacts an old event that it cannot trim, because younger ones lie before it.
     if (event.redacted?.expired) {
       // As after a trim, a state with a query has the events that are left.
       const { match, skipTrimmed } = this.#options

@@ -30,6 +30,7 @@ import {
 } from './fixed-integers.js'
 import { damageOfValue } from './value-damage.js'
 
+// A protobuf tag is the number of its field times 8, plus its wire type.
 const firstIdTag = 0x09
 const firstSequenceTag = 0x11
 const countTag = 0x1d
@@ -185,6 +186,7 @@ export class Block {
       throw new BlockError('its header does not begin with the fields of a block')
     }
     const stored = uint32LittleEndian(bytes, checksumAt)
+    // A store with checksums of its own has noted the CRC-32 of these bytes, which saves a second pass over them.
     const known = knownCrc32(bytes)
     const actual =
       known !== undefined && known === crc32OfBlock(bytes) ? stored : checksumOfBlock(bytes)

@@ -21,10 +21,10 @@ export const idBytes = 8
 /** The CRC-32 of any bytes that end with the CRC-32 of those before. */
 const intactCrc32 = 0x2144df1c
 
-/** So many are copied one by one; see fixed-integers.ts. */
+/** Up to so many words are copied one by one, which is faster than making a view of them; see fixed-integers.ts. */
 const fewWords = 16
 
-/** A character takes up to 3 bytes, and a number below 128 takes one. */
+/** The longest text whose length surely takes one byte: a character takes up to 3 bytes, and 3 × 42 is below 128. */
 const oneByteTextMax = 42
 
 /** Describes the damage of a record; the caller adds which record it is. */
@@ -163,6 +163,7 @@ export class RecordReader {
         damageOfValue(bytes) ?? `it has ${bytes.length} bytes, fewer than a checksum`,
       )
     }
+    // A store with checksums of its own may have noted the CRC-32 of all these bytes.
     if (knownCrc32(bytes) === intactCrc32) return
     const stored = uint32LittleEndian(bytes, this.#end)
     if (crc32Of(bytes, 0, this.#end) !== stored) {

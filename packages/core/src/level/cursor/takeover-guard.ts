@@ -103,10 +103,12 @@ export class TakeoverGuard {
   /** True if the read has left this log's history, perhaps before it reached the id. */
   async #isForeign(id: bigint, point: Point): Promise<boolean> {
     const lineage = this.#context.lineage()
+    // `includes` tells whether the history goes through a point, and is undefined if its spans do not tell.
     if (id > point.lastId || (await includes(lineage, point)) !== false) return false
     return (await includes(lineage, { ...point, lastId: id })) !== true
   }
 
+  /** Whether this log has the event, or may have removed it. */
   async #knows(id: bigint): Promise<boolean> {
     if (id <= 0n || id > this.#context.lastId()) return false
     return (

@@ -116,6 +116,7 @@ export class EventWalk {
     const bytes = this.#bytes
     const { tagCount } = this
     const hasMetadata = this.#metadata > 0 && bytes[this.#metadata + 1] !== 0
+    // The numbers of the tags follow a tag byte, a length and their count. The number of the type takes 3 bytes too.
     let size = 3 + tagCount
     if (this.#type > 0) size += this.#sizeOf(this.#type) + 3
     for (let tag = 0; tag < tagCount; tag++) size += this.#sizeOf(this.#tags[tag]!)
@@ -139,6 +140,7 @@ export class EventWalk {
     if (this.#type > 0) at = this.#copy(this.#type, target, at)
     for (let tag = 0; tag < tagCount; tag++) at = this.#copy(this.#tags[tag]!, target, at)
     if (this.#type > 0) {
+      // The field has the length 1, and names the first type. 0 would mean none.
       target[at++] = typeOfTag
       target[at++] = 1
       target[at++] = 1

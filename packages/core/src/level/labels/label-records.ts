@@ -23,6 +23,7 @@ export interface BlockLabels {
 
 /** A section covers all commits after the section before it, up to `lastId`. */
 export interface Section {
+  /** Merging sections makes one of the next level, as in an LSM tree. */
   readonly level: number
   readonly lastId: bigint
   /** Number of blocks with labels. */
@@ -119,7 +120,7 @@ export interface Postings {
 /** No id reaches this: it is the time in the year 2262. */
 export const rangeMark = 2n ** 63n
 
-/** An id has two words, and neighbours mostly have the same or a close one. */
+/** `packRows` stores how each row differs from the one before. An id has two words, and neighbours are mostly close. */
 const idStep = [0, 0]
 
 /** A part has at least one label. So a compact one begins with a 0. */

@@ -113,6 +113,7 @@ export class PagedScan implements BlockScan {
       const isLast = this.#limit > pagedEventsMax
       if (!isLast) limit = this.#limit
       if (limit === 0 || (isLast && topics.type === 'topic')) return undefined
+      // `removals` calls its listeners before a write removes events. During such a write, that is too late.
       if (needsSnapshot && removals.isRemoving) return undefined
       ranges = this.#pages.page(topics, this.#id, { ...read, limit })
       if (ranges === undefined) return undefined

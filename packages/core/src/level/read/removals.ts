@@ -131,6 +131,7 @@ export class Removals implements RemovalFeed {
       this.#onErasure()
       return
     }
+    // A span with a name stands for scheduled events, which no read has.
     for (const span of spans) if (nameStartOfSpan(span) === undefined) this.#note(span.topic, true)
   }
 
@@ -158,6 +159,7 @@ export class Removals implements RemovalFeed {
       if (version === undefined || !readsTopic(version.topics, topic)) continue
       version.name = undefined
       if (isErasure) version.redactions = version.trimmedTopic = undefined
+      // The topics with the state of Durable Streams (`isOwnTopic`) do not make a prefix incomplete.
       else if (!isOwnTopic(topic)) version.trimmedTopic = Promise.resolve(topic)
     }
     this.listener?.noteRemoval(topic, isErasure)

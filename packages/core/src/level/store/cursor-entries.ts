@@ -1,6 +1,9 @@
 /**
  * The entries of a cursor: its record in `cursors`, and its deltas in `meta` if it has long lists
  * (`format/cursor-deltas.ts`). One batch changes them together.
+ *
+ * The lists have a *row* for each range of events with a retry or an ack. The first delta has all rows, and each
+ * further one what a commit has changed. The *head* is the rest of the record, with the count and hash of its deltas.
  */
 import { contentHash } from '../../contract/format/content-hash.js'
 import { encodeDelta, headOf, unsettledRows, withDeltas } from '../format/cursor-deltas.js'

@@ -47,7 +47,7 @@ export class StoreScan {
   readonly #size: ReadSize
   readonly #step: ScanOptions['step']
   readonly #copies: boolean
-  /** Undefined once the scan is closed. */
+  /** Counts this scan among the store's open reads. Undefined once the scan is closed. */
   #read: ReadGeneration | undefined
   /** What `peek` has read. */
   #ahead: StoreEntry[] | undefined

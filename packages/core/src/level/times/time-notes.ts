@@ -41,6 +41,7 @@ function plainNote(events: readonly ListedEvent[]): RecordWriter {
   const writer = new RecordWriter(48 * events.length).number(events.length)
   let before = ''
   for (const { topic, id, ms, bytes, lists } of events) {
+    // An empty text repeats the topic of the event before.
     writer.text(topic === before ? '' : topic)
     writer.id(id).number(storedMs(ms)).number(bytes).words(lists)
     before = topic

@@ -100,6 +100,7 @@ export function trackCalls(app: FastifyInstance, context: ServerContext): void {
 
 /** Counts the request as a stream from now on, because its duration says nothing. */
 export function becomeStream(request: FastifyRequest, { metrics, mount }: ServerContext): void {
+  // With `mount`, the request comes from the application's own HTTP server, whose middleware may keep a session.
   if (mount) keepSessionUnsaved(request.raw)
   request.call.end = metrics.stream('http', methodOf(request))
 }
@@ -131,6 +132,7 @@ export async function identityOf(
   request: FastifyRequest,
   context: ServerContext,
 ): Promise<Identity> {
+  // Inside the application's own HTTP server, its `authorize` has identified the caller already.
   if (context.mount !== undefined) return context.mount(request.raw).identity
   const { ticket } = request.query as { ticket?: unknown }
   const isAccepted = request.routeOptions.config.acceptsTicket === true

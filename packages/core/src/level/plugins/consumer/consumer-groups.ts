@@ -127,6 +127,7 @@ export class ConsumerGroups implements RunningWorkers {
       onDelayed: () => undefined,
       // Only a program that names a start relies on it from now on; see `cursorPreview`.
       inherit: async (heir) => {
+        // `asks` is the option `inheritProgress`. `claim` goes on with the consumer's own cursor, without inheriting.
         if (heir.asks || from.type !== 'start') await this.#inherit(group, heir)
         else heir.claim()
       },
@@ -156,6 +157,7 @@ export class ConsumerGroups implements RunningWorkers {
       record.paused ||
       record.hold ||
       this.instancesOf(`${topics}:${consumer}`) > 0
+    // A record with a `report` stands for a projection.
     if (!exists || record.report !== undefined) throw unknownConsumerError(topics, consumer)
   }
 
@@ -225,19 +227,19 @@ export class ConsumerGroups implements RunningWorkers {
     for (const group of this.#groups.values()) group.untag(redact, keptTags)
   }
 
-  /** See `RemovedJobs.noteRemoval`. */
+  /** Tells the groups that the events of a topic up to this id are gone, so that they drop the jobs of these. */
   noteRemoval(topic: string, throughId: bigint): void {
     for (const groups of [this.#groups.values(), this.#previews.keys()]) {
       for (const group of groups) group.removed.noteRemoval(topic, throughId)
     }
   }
 
-  /** See `ValueStarts.erase`. */
+  /** Deletes the stored starts that count for the rates of `limitEach`, for the values that these tags are. */
   eraseStarts(tags: Iterable<string>): Promise<void> {
     return this.#context.limits.values.erase(tags)
   }
 
-  /** See `ValueStarts.eraseOf`. */
+  /** Does the same for all values of these consumers, each of which is named with its topics. */
   eraseStartsOf(names: readonly string[]): Promise<void> {
     return this.#context.limits.values.eraseOf(names)
   }

@@ -130,12 +130,14 @@ export class TimeMerges {
         entries += entriesOf(events)
         if (entries >= notedEntriesMax || ids.length >= timeNotesMax) break
       }
+      // This has the lowest id that each topic still has, so trimmed events get no entries.
       const keptIds = new KeptIds(store, states)
       const kept: ListedEvent[] = []
       for (const event of all)
         if (event.id >= (keptIds.peek(event.topic) ?? (await keptIds.load(event.topic))))
           kept.push(event)
       const isFull = entries >= notedEntriesMax || ids.length >= timeNotesMax
+      // Only a full section may add the feature, and a cluster refuses it until all members can read it.
       const isCompact = isFull ? format.refusal('compact') === undefined : format.has('compact')
       const section = await newSection(store, intervalNs, ids.at(-1)!, { all, kept }, isCompact)
       const keys = ids.map((id) => noteKey(store.keyspaces.times, id))

@@ -68,6 +68,7 @@ export class Remover implements Plugin {
   readonly #log: PlainLog
   readonly #consumers: Consumers
   readonly #isReadOnly: boolean
+  /** The day after an upgrade from release 0.14, during which retention spares late events. */
   readonly #upgradeDay: UpgradeDay
   readonly #trimErasure: TrimErasure
   readonly #space: SpaceRecovery
@@ -140,6 +141,7 @@ export class Remover implements Plugin {
   }
 
   start(): void {
+    // From now on, an erasure drops the writes that wait for an absent bucket, if they block it.
     this.context.erasures.insist()
     this.retention.start()
   }
@@ -164,9 +166,11 @@ export class Remover implements Plugin {
     const { state, writing, holds, emitter } = this.#log
     writing.access.assertWritable()
     const { time, findEnd } = trimRequest(this.#log, topic, options)
+    // With `isExpiry`, the id stands for an age. So dead letters go as in a trim by time, and open ones count as lost.
     const isExpiry = (options as OwnTrimOptions).isExpiry === true
     const remove = async (): Promise<TrimResult> => {
       const throughId = await findEnd()
+      // An 'edit' is a change of the history that does not keep a standby from importing further backups.
       const own = await holds.beforeRemoval(topic, () =>
         trimTopic(context, topic, throughId, 'edit', isExpiry && isLetterTopic(topic)),
       )

@@ -49,7 +49,7 @@ export interface DueContext {
   store: Store
   states: TopicStates
   clock: Clock
-  /** Finds the first stored event that prevents an append. */
+  /** Finds the first stored event that matches an `unless`, and so prevents the append of its scheduled event. */
   findConflict(conflict: CheckedConflict): Promise<LogEvent | undefined>
 }
 

@@ -41,11 +41,14 @@ export class Survey {
     for await (const remnant of remains.scan(cursors.range())) {
       const { topic } = cursors.names(remnant.key)
       const record = (await remainingCursor(rebuild, remnant))?.record
+      // A consumer of several topics may have handled events beyond its position. `ahead` has their ids.
       if (record !== undefined) this.noteId(record.ahead?.spans.at(-1)?.to ?? record.id)
       if (!isOverSeveral(topic)) await this.#noteTopic(topic)
     }
     for await (const remnant of remains.scan(events.range())) {
+      // A remnant is what the damaged files have of a key, which may also be its deletion.
       if (!exists(remnant)) continue
+      // If no commit names this block, damage may have changed its key.
       const named = this.#scratch.store.keyspaces.events.key(
         remnant.key.subarray(events.prefix.length),
       )

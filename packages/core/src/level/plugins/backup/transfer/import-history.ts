@@ -5,6 +5,9 @@
  * within a span. Beside events, a span counts *changes* of cursors and scheduled events, which an import must not undo,
  * and *edits*, such as trims and redactions, which a standby may make by itself. The *goal* is the point of an export
  * whose incomplete import has removed events.
+ *
+ * `includes` tells whether a history goes through a point. It is undefined if the spans do not tell, as when an earlier
+ * version of Goethe has written without them.
  */
 import {
   type Point,

@@ -48,6 +48,7 @@ class TimeSums {
 
   addEntry(list: number, { topic, id, ms }: Omit<DatedEvent, 'bytes'>): void {
     const sum = isOfLabel(list, topic) ? this.ofLabels : this.ofTopics
+    // This folds the list's hash and the time into one number of 32 bits.
     sum.add(topic, id, (list ^ (ms % 2 ** 32) ^ (ms / 2 ** 32)) >>> 0)
   }
 
@@ -73,6 +74,7 @@ interface SectionWalk {
 export class TimesCheck {
   readonly #reads: VerifyReads
   readonly #intervalNs: bigint
+  /** The lowest id that each topic still has. The records may still list trimmed events. */
   readonly #kept: KeptIds
   readonly #ofBlocks = new TimeSums()
   readonly #ofRecords = new TimeSums()
@@ -158,6 +160,7 @@ export class TimesCheck {
     const { times } = this.#reads.keyspaces
     const sums = this.#ofRecords
     try {
+      // The kinds are: 's' a section, 't' the last id of a topic, 'h' totals, 'c' a note, and 'p' a page.
       const kind = kindOf(times, key)
       if (kind === 's') decodeSection(sectionNameOf(times, key), value)
       else if (kind === 't') sums.lastIds.add(topicOfLastIdKey(times, key), decodeLastId(value))

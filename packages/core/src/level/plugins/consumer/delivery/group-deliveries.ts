@@ -12,7 +12,15 @@
  * A last attempt begins only after its count is synced, and nothing but its program takes that count back.
  *
  * An *instance* is a worker as the group sees it, and its *program* is the user's code with the handlers. To *bury* an
- * event means to make it a dead letter. A job is *suspect* if its last attempt may have ended in a crash.
+ * event means to make it a dead letter. A job is *suspect* if its previous attempt may have ended in a crash.
+ *
+ * A `Lease` is one delivery. Between `reserved` and `begun`, it is `sent`: on its way to a program that waits for it.
+ * A *remote* program uses a connection, and it *ends with the log* if it still runs in the log's process. `isCounted`
+ * tells whether the cursor counts the lease's attempt.
+ *
+ * A first attempt may begin *early*, before its count is stored. For programs in this process, the cursor then needs a
+ * *mark*: the id up to which jobs may have begun. After a crash, the jobs up to it are in *doubt*, and cannot begin
+ * early again; see `position/early-starts.ts`.
  */
 import { letterTopicOf } from '../../../../contract/consumer/letter-topic.js'
 import type { SettlingAction } from '../../../../contract/consumer/base-delivery.js'
@@ -162,7 +170,7 @@ export class GroupDeliveries {
     if (lease.outcome !== undefined) return
     this.#doubt(lease)
     if (lease.stage !== 'begun') return this.release(lease)
-    // See `crash-backoff.ts`.
+    // A job that crashes each process would keep all others from running, so its second interruption delays it.
     const delayMs = lease.isSuspect ? retryDelayOf(lease) : 0
     const error = 'The worker has lost its connection before an ack'
     // An error while storing ends the group.
@@ -335,6 +343,7 @@ export class GroupDeliveries {
   /** Ends an attempt whose program is gone. A stored delay alone would look like an ordinary failure. */
   #interrupt(lease: Lease, delayMs: number, error: string): Promise<void> {
     const stored = this.#giveBack(lease, delayMs || undefined, { error, isSuspect: true })
+    // Among the interrupted events, the job stays suspect after a restart.
     if (delayMs > 0 && !ReplayProgress.isReplay(lease.task))
       this.#group.interrupted.ids.add(lease.task.id)
     return stored

@@ -7,6 +7,8 @@
  *
  * Rate. A delivery counts from its reservation, and its window begins when the program has received it
  * (`../shared-limits/value-starts.ts`).
+ *
+ * A `key` is a value, a `Lease` is a delivery, and `by` is 'topic' or the name of the tag that has the value.
  */
 import type { LogEvent } from '../../../../contract/api/log-event.js'
 import {
@@ -121,6 +123,7 @@ export class ValueLimits implements JobLimits {
     const start = this.#starting.size === 0 ? undefined : this.#starting.get(lease)
     if (start === undefined) return
     this.#starting.delete(lease)
+    // The start counts for the rate, unless the program has certainly not received the event.
     start.end(lease.isUnused === undefined)
     // A value whose starts were all reserved learns only now how long it must wait.
     if (lease.key === undefined || !this.#undated.delete(lease.key)) return

@@ -46,6 +46,7 @@ export class LogProgress implements Progress {
     this.#storedId = ahead.spans.at(-1)?.to ?? id
   }
 
+  /** True if the stored record counts attempts that the program never received. */
   get countsTooMany(): boolean {
     return this.#countsTooMany
   }
@@ -79,6 +80,7 @@ export class LogProgress implements Progress {
     return task
   }
 
+  /** Records that the unread events up to this one do not match. Returns false if that was known. */
   pass({ id }: EventReference): boolean {
     const isNew = id > this.#readId || (this.#unread > 0 && id >= this.#storedId)
     if (id >= this.#storedId) this.#unread = 0
@@ -98,6 +100,7 @@ export class LogProgress implements Progress {
 
   dueMs({ id }: Task): number | undefined {
     const dueMs = this.#spans.at(id)?.dueMs ?? 0
+    // `overdueMs` marks a delay that has ended before a restart, or by `retryNow`.
     return dueMs === 0 || dueMs === overdueMs ? undefined : dueMs
   }
 
@@ -153,5 +156,6 @@ export class LogProgress implements Progress {
   }
 }
 
+// A span without `attempts` is settled, and a `dueMs` of 0 means that it has no delay.
 const undelivered: SpanState = { attempts: 0, acknowledged: 0, dueMs: 0 }
 const acknowledged: SpanState = { attempts: undefined, acknowledged: 1, dueMs: 0 }

@@ -25,6 +25,7 @@ export interface WorkSource<Taken extends LimitSlot> {
   inFlight(): number
   /** True while the worker may be waiting for the log to store its ack. */
   awaitsAck(): boolean
+  /** True if the program's handlers go on when the log's process ends. */
   outlivesLog(): boolean
   /** Whether the group has an event for the worker. With 'reading', it does not know yet. */
   peek(): 'ready' | 'reading' | 'none'
@@ -46,7 +47,7 @@ export class LimitedWorker<Taken extends LimitSlot = LimitSlot> {
   readonly source: WorkSource<Taken>
   /** Names the program across restarts of the log. Empty if the program has given no id. */
   id = ''
-  /** Its latest report, until the limit has applied it. */
+  /** Its latest report of the handlers that it still runs from before a restart, until the limit has applied it. */
   report: BusyReport | undefined
   readonly #elapsedMs: () => number
   #requests: SlotRequest<Taken>[] = []

@@ -112,6 +112,7 @@ export class WaitingJobs {
   add(job: Job, event: LogEvent | undefined): void {
     this.#count(job.task, 1)
     job.key = event && this.#limits.keyOf(event)
+    // `keep` stores the job in its lane if another event comes first there.
     const isBlocked = this.#lanes?.keep(job) === true
     // A job that may wait for long keeps its event in memory only if the cache has room.
     if (isBlocked || this.hasValues || this.hasNextNew || job.dueMs !== undefined)

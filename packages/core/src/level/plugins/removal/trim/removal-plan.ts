@@ -36,6 +36,7 @@ export async function planOfTrim(
   before: bigint | undefined,
 ): Promise<RemovalPlan> {
   const dueId = lower(wantedId, context.lastId())
+  // Bounded holds keep only the events after this id.
   const holdBoundId = context.holdBoundId()
   const { endId: throughId, heldBy } = await allowedEnd(context, topic, dueId, holdBoundId)
   const letters = { before, holdBoundId, planned: { throughId } }
@@ -66,6 +67,7 @@ export async function planOfRetention(
     const { late } = time.boundsOfAge(ageMs)
     if (late) wantedId = await lastOldAfter(context, topic, wantedId, late.time + 1n, late.lastId)
     before = nearestTime(time.now() + BigInt(time.aheadMs - ageMs) * nanosecondsPerMs + 1n)
+    // No time is further ahead of its id than `aheadNsMax`, so the events up to here need no look.
     const oldId = higher(wantedId, before - aheadNsMax)
     dueId = await lastOldAfter(context, topic, oldId, before, context.lastId())
   }

@@ -23,6 +23,7 @@ import { backInOrder } from './trimmed-times.js'
 export interface TrimOrder {
   readonly topic: string
   readonly throughId: bigint
+  /** How the log's history counts the step. A 'change' makes the log refuse an import, and an 'edit' does not. */
   readonly effect: Effect | undefined
   /** The commit of each step asks this. After false, the order removes nothing more. */
   readonly mayGoOn?: ((state: TopicState) => boolean) | undefined
@@ -30,6 +31,7 @@ export interface TrimOrder {
   readonly isOfRetention?: boolean | undefined
   /** The steps of a deletion stop no read. */
   readonly isOfDeletion?: boolean | undefined
+  /** Counts the events that cursors lose unhandled, and stores that in their records. */
   readonly losses?: TrimLosses | undefined
   /** If this is set, the last step also deletes the topic, unless it has got a later event that must stay. */
   readonly deletion?: TopicRemains | undefined
@@ -170,6 +172,7 @@ class TopicChange {
       const isEmpty = state.lastId === throughId && trimmed.sequence === state.lastSequence
       const remains = isEmpty ? await this.#deletion?.removal(scans) : undefined
       this.operations = [...(plan?.operations ?? []), ...(remains?.operations ?? [])]
+      // The topic is in order again if the trim removes its last event that is not.
       if (plan !== undefined && format.has('times'))
         this.operations.push(...(await backInOrder(store, topic, trimmed.id, state.lastId)))
       this.effect = remains?.effect ?? effect
