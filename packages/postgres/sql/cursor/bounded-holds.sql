@@ -23,14 +23,14 @@ $$;
 -- The cursors that read a topic, alone or with others, and have not ceded it.
 create function goethe.readers_of(of_topic text) returns setof goethe.cursors
 language sql stable as $$
-  -- A name is the cursor's topics, a colon, and its consumer. ';' is the character after ':'.
   select *
   from goethe.cursors
   where name > of_topic || ':' and name < of_topic || ';' and topics = of_topic
   union all
   select *
-  from goethe.readers_over_several(of_topic) c
-  where not goethe.has_ceded(c, of_topic)
+  from goethe.cursors
+  where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)
+    and not goethe.has_ceded(cursors, of_topic)
 $$;
 
 -- No consumer gets a server's own records, so none holds them.
@@ -57,13 +57,7 @@ declare
   held_id bigint;
 begin
   if bound_id >= last_id then return; end if;
-  for c in
-    select *
-    from goethe.bounded_holders_of(of_topic)
-    where not goethe.has_finished(
-      number, read_id, (select * from goethe.gone_id_of(of_topic)), last_id)
-    order by goethe.is_several(topics), name
-  loop
+  for c in select * from goethe.bounded_holders_of(of_topic) loop
     held_id := goethe.first_held(c, of_topic, bound_id, last_id, scanned);
     continue when held_id is null or held_id > through_id;
     through_id := held_id - 1;

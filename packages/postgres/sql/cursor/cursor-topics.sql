@@ -23,28 +23,6 @@ create function goethe.reads(topics text, topic text) returns boolean language s
     topic = any (goethe.list_in(topics)), goethe.prefix_selects(substr(topics, 3), topic, false))
 $$;
 
--- The cursors over several topics that read a topic, in any order. The topic's name and its
--- prefixes lead to them, so the cursors of other topics cost nothing.
-create function goethe.readers_over_several(of_topic text) returns setof goethe.cursors
-language sql stable as $$
-  select *
-  from goethe.cursors
-  -- Many logs have none, and then need no look-up of each prefix. ';' is the character after ':'.
-  where exists (select from goethe.cursors where name > '*:' and name < '*;')
-    -- These are the condition and the expression of the index `cursors_over_several`.
-    and left(topics, 1) = '*'
-    and (case
-      when starts_with(topics, '*::') then string_to_array(substr(topics, 4), ':')
-      else array[topics]
-    end) && (array[of_topic, '*'] || array(
-      select '*:' || left(of_topic, size)
-      from generate_series(0, length(of_topic)) size))
-    and goethe.is_several(topics)
-    and goethe.reads(topics, of_topic)
-  -- The conditions of a caller must not choose another index.
-  offset 0
-$$;
-
 -- The search for the events that a consumer of these topics gets with this query.
 create function goethe.search_in(topics text, query jsonb) returns jsonb language sql stable as $$
   select jsonb_build_object(

@@ -30,7 +30,8 @@ begin
       where name > of_topic || ':' and name < of_topic || ';' and topics = of_topic
       union all
       select *
-      from goethe.readers_over_several(of_topic)) c
+      from goethe.cursors
+      where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)) c
     left join goethe.losses l
       on l.cursor = c.number and l.missed_moves = c.moves and l.missed_to > c.read_id
       and l.missed_by_query = (c.query is not null)

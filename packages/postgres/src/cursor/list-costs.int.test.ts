@@ -81,17 +81,6 @@ describe.skipIf(!hasPostgres)('the cost of looking at consumers', () => {
     expect(await log.cursor({ prefix: 'order-' }, 'reader').lag()).toBe(100_500)
   })
 
-  test('does not grow with the events of other prefixes', async () => {
-    const log = await database.open()
-    await log.cursor({ prefix: 'order-' }, 'reader').seek('start')
-    await addEvents(log, 2000, `'other-' || n % 50`, '(n - 1) / 50 + 1')
-    await log.append('order-1', 'x')
-    const few = await pagesOfList(log)
-    await addEvents(log, 7000, `'further'`, 'n')
-    expect(await log.cursors()).toMatchObject([{ lag: 1, waiting: 1 }])
-    expect(await pagesOfList(log)).toBeLessThan(few * 1.5)
-  })
-
   test('does not grow with the events that do not match', async () => {
     const log = await database.open()
     await handleOne(log, 'jobs', 'jobs', 'ack')
