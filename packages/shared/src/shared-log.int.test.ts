@@ -29,7 +29,9 @@ it('has every method of a client', async () => {
   const log = await directory.open()
   await using client = connect('goethe://127.0.0.1:1')
   const ofServers = ['constructor', 'status', 'isQuiet', 'purgeBucket']
-  const names = Reflect.ownKeys(Object.getPrototypeOf(client) as object)
+  // A client inherits most of its methods from the class that it shares with the web client.
+  const own = Object.getPrototypeOf(client) as object
+  const names = [own, Object.getPrototypeOf(own) as object].flatMap((one) => Reflect.ownKeys(one))
   expect(names).toContain('append')
   expect(names.filter((name) => !(name in log) && !ofServers.includes(name as string))).toEqual([])
 })
