@@ -136,10 +136,7 @@ export class Roles {
 
   /** The refusal for requests that only a leader can serve. */
   notLeader(): Refusal {
-    const member = this.#follower?.leader.member
-    const leader = this.takeover.record?.leader
-    const address = leader?.member === member ? leader?.address : undefined
-    return { code: 'NOT_LEADER', leader: address ?? leader?.address }
+    return { code: 'NOT_LEADER', leader: this.takeover.record?.leader?.address }
   }
 
   /** Ends this member's part in replication. `reopen` says that opening its files again may help. */

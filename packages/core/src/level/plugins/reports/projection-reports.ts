@@ -63,7 +63,7 @@ interface ReportsContext {
   /** True if this log must not write. */
   onlyReads(): boolean
   /** Returns the operations that store a pending erasure, which removes old bytes from the files. */
-  oblige(spans: readonly EventSpan[]): StoreOperation[]
+  operationsToErase(spans: readonly EventSpan[]): StoreOperation[]
 }
 
 export interface ReportEntry {
@@ -230,7 +230,7 @@ export class ProjectionReports {
     // Appends must not wait for these reads. A later report checks its own event.
     const gone = await this.#goneEvents(entries.filter(({ report }) => !reads(report)))
     await this.#context.committer.change(async () => {
-      const operations = this.#context.oblige([reportsSpan])
+      const operations = this.#context.operationsToErase([reportsSpan])
       for (const { key, updatedAt, report } of await withMessages()) {
         const error = report.error!
         if (reads(report) || gone.has(keyOfEvent(error.event))) {
@@ -335,7 +335,10 @@ export class ProjectionReports {
 
   #removal(key: Uint8Array, entry: ReportEntry | undefined): StoreOperation[] {
     const hasMessage = entry?.report.error?.message !== undefined
-    return [{ type: 'del', key }, ...(hasMessage ? this.#context.oblige([reportsSpan]) : [])]
+    return [
+      { type: 'del', key },
+      ...(hasMessage ? this.#context.operationsToErase([reportsSpan]) : []),
+    ]
   }
 
   /** The projection may have read the event before its redaction. */

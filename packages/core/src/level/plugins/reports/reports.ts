@@ -29,7 +29,7 @@ export class Reports implements Plugin {
       clock,
       readOne: (topic, id) => log.reading.readers.positions.readOne(topic, id),
       onlyReads: () => access.onlyReads,
-      oblige: (spans) => erasureOperations(store, spans, lastId()),
+      operationsToErase: (spans) => erasureOperations(store, spans, lastId()),
     })
   }
 
