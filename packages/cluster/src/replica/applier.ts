@@ -1,4 +1,7 @@
-/** Applies committed journal entries, in order, to the store that readers see (rule 4). */
+/**
+ * Applies committed journal entries, in order, to the store that readers see. See rule 4 in
+ * docs/internals/replication.md.
+ */
 import type { Effect } from './effect.js'
 import type { JournalIndex } from './journal-index.js'
 
@@ -67,7 +70,7 @@ export class Applier {
     this.emit({ type: 'apply', fromLsn: this.#appliedLsn + 1, toLsn })
   }
 
-  /** Starts to apply nothing more, because a snapshot is about to replace the store. */
+  /** Stops applying entries, because a snapshot is about to replace the store. */
   freeze(): void {
     this.#frozen = true
   }

@@ -5,8 +5,9 @@
  * set has confirmed its lead. When the follower has applied that lsn, a read here is as fresh as
  * one at the leader.
  *
- * One request is under way at a time, for all reads that wait when it is sent. Later reads need the
- * next request: the answer to an earlier one may lack what was acknowledged in the meantime.
+ * One request serves all reads that wait when it is sent, and the next one follows its response or its
+ * timeout. Later reads need that next request: the response to an earlier one may lack what was
+ * acknowledged in the meantime.
  */
 import { confirmationMsMax } from './confirmations.js'
 import type { Context } from './context.js'

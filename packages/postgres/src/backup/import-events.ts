@@ -13,6 +13,7 @@ class Batch {
   bytes = 0
 
   add({ id, sequence, topic, payload, attributes }: LogEvent): void {
+    // `import_events` in import-topics.sql describes this row.
     const row = [String(id), sequence, rowOf(attributes, this.payloads.length, payload.length)]
     const origin = originOf({ attributes })
     // A dead letter also names the consumer that has failed, and that consumer's topics.
@@ -88,9 +89,10 @@ export class EventImport {
 
   /** The log has the event already, perhaps with its content. */
   async #redact({ id, payload, attributes, redacted }: LogEvent): Promise<void> {
-    // The exported log has lost this event, and this log has a good copy.
+    // An event with a payload is not redacted. If the exported log has lost the event, this log has a good copy.
     if (payload.length > 0 || redacted?.lost === true) return
     const row = [String(id), attributes!.storedTags.join('\t'), attributes!.metadataJson]
+    // `add` collects rows, and sends them when they are many, or before the next step that `take` sends.
     await this.#steps.add('import_redactions', 'rows', row, attributes!.size)
   }
 }

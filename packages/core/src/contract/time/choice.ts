@@ -1,7 +1,7 @@
 /**
  * Chooses how a seek or a read of a period finds its events. The id of an event tells its time, unless the event is
- * *out of order*: appended with another time than that of its arrival. So the cheap search by ids is right as long as
- * the topics have no such event.
+ * *out of order*: appended with a time of its own, or while the clock was behind the log's last id. So the cheap search
+ * by ids is right as long as the topics have no such event. An engine may not know that without a read.
  */
 import type { Consistency } from '../api/read-api.js'
 import type { CheckedTopics } from '../arguments/position.js'

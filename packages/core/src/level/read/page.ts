@@ -49,7 +49,7 @@ export class Page {
     return to !== undefined && (reverse ? id <= to : id >= to)
   }
 
-  /** Takes a block of one event. It needs no state of its topic, because a trim deletes it. */
+  /** Takes a block of one event. A trim deletes such a block whole, so its topic's trimmed start need not be checked. */
   addSingleEvent(block: Block): boolean {
     this.ranges.push(new BlockRange(block, 0, 1))
     this.left--
@@ -84,11 +84,15 @@ export class Page {
     return true
   }
 
-  /** Takes the next events of a topic that share a block, up to another topic's event with the id `end`. */
+  /**
+   * Takes the next events of a topic that share a block, up to another topic's event with the id `end`. `inputs` counts
+   * the topics that are being merged. Returns false if a scan would be better than this page.
+   */
   #take(input: MergeInput, inputs: number, end: bigint | undefined): boolean {
     const { reverse, match, limit = Infinity } = this.read
     const { walk, next } = input
     const needed = Math.min(Math.ceil(this.left / inputs), input.left)
+    // If each of these events lies in a block of its own, they may already be too large for a page.
     if (needed > 1 && needed * loneBlockBytes(walk.state) > pageBytesMax) return false
     const countMax = Math.min(match === undefined ? this.left : Infinity, input.left)
     let { block } = input
@@ -116,11 +120,13 @@ export class Page {
     this.#reads += walk.reads
     walk.reads = 0
     if (this.left === 0 || (inputs === 1 && input.left === 0)) return true
-    // The page stays in memory as a whole, and a scan reads many blocks faster.
+    // `blocks` estimates how many more this topic needs. The page stays in memory as a whole, and a scan reads many
+    // blocks faster.
     const blocks = Math.max(needed - passed.count, 0) / block.count
     if (this.#bytes + blocks * block.bytes.length > pageBytesMax) return false
     if (hasRead && this.#reads + blocks * inputs > this.#readsMax) return false
-    // The label index finds a rare type faster.
+    // The bytes for each match so far, times the limit, predict the bytes of the whole page. If that is more than a
+    // small step of a scan, the matches are rare, and the label index finds them faster.
     return match === undefined || this.#bytes * limit <= smallStepBytes * (limit - this.left + 1)
   }
 }
