@@ -252,7 +252,6 @@ export const range: fc.Arbitrary<BlockRange> = fc
 export const readMessage: fc.Arbitrary<ReadMessage> = fc.record({
   ranges: fc.array(range, { maxLength: 4 }),
   beganAfter: fc.option(id, { nil: undefined }),
-  baseline: fc.option(id, { nil: undefined }),
   point: fc.option(fc.string(), { nil: undefined }),
 })
 

@@ -81,26 +81,6 @@ test('reads go on without the checks that a server of release 0.14 refuses', asy
   expect(refusals).toBe(1)
 })
 
-test('a follower continues without its baseline at a server of release 0.14', async () => {
-  const baselines: (string | null)[] = []
-  const first = new AbortController()
-  const own = client({
-    async fetch(url, init) {
-      if (baselines.push(new URL(String(url)).searchParams.get('baseline')) === 1)
-        return fetch(url, { ...init, signal: first.signal })
-      const response = await fetch(String(url).replace('baseline', 'later-$&'), init)
-      if (response.ok) return response
-      return new Response((await response.text()).replace('later-', ''), response)
-    },
-  })
-  const { lastId } = await log.append('orders', 'a')
-  for await (const event of own.read('*', { follow: true, limit: 2 })) {
-    first.abort()
-    if (event.text() === 'a') await log.append('orders', 'b')
-  }
-  expect(baselines).toEqual([null, String(lastId), null])
-})
-
 describe('appends', () => {
   test('of one turn go in one request, and each caller gets its own receipt', async () => {
     const send = vi.fn<typeof fetch>(fetch)

@@ -117,7 +117,7 @@ it('knows every field of a request', () => {
   )
   expect(names).toEqual([
     'number read load call',
-    'topics from to reverse limit follow consistency match attributes merged_blocks key_tags point since until after_time since_ms until_ms after_time_ms early_times log_order places dead_letters expired refuse_gaps baseline',
+    'topics from to reverse limit follow consistency match attributes merged_blocks key_tags point since until after_time since_ms until_ms after_time_ms early_times log_order places dead_letters expired refuse_gaps',
     'method request',
   ])
 })

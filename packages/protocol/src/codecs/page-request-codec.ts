@@ -100,7 +100,7 @@ function isTopicRead(page: PageRequest): page is TopicRead {
   if (read?.topics?.topics.case !== 'topic' || number > Number.MAX_SAFE_INTEGER) return false
   return (
     (page.call ?? read.to ?? read.point ?? read.deadLetters ?? read.expired) === undefined &&
-    (read.refuseGaps ?? read.baseline) === undefined &&
+    read.refuseGaps === undefined &&
     (read.since ?? read.until ?? read.afterTime ?? read.logOrder ?? read.places) === undefined &&
     (read.sinceMs ?? read.untilMs ?? read.afterTimeMs ?? read.earlyTimes) === undefined &&
     (read.from === undefined || isUsual(read.from)) &&

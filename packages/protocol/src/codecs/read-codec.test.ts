@@ -119,7 +119,7 @@ describe('answers of Read', () => {
   })
 })
 
-function messageOf({ ranges, beganAfter, point, baseline }: ReadMessage): ReadResponse {
+function messageOf({ ranges, beganAfter, point }: ReadMessage): ReadResponse {
   return create(ReadResponseSchema, {
     blocks: ranges.map(({ block: { topic, bytes, count }, from, to }) => ({
       topic,
@@ -129,7 +129,6 @@ function messageOf({ ranges, beganAfter, point, baseline }: ReadMessage): ReadRe
     })),
     ...(beganAfter !== undefined && { beganAfter }),
     ...(point !== undefined && { point }),
-    ...(baseline !== undefined && { baseline }),
   })
 }
 
@@ -138,11 +137,10 @@ function messageOfRange({ topic, bytes }: Block, from: number, to: number): Read
   return create(ReadResponseSchema, { blocks })
 }
 
-function comparable({ ranges, beganAfter, point, baseline }: ReadMessage): object {
+function comparable({ ranges, beganAfter, point }: ReadMessage): object {
   return {
     beganAfter,
     point,
-    baseline,
     ranges: ranges.map((range) => ({ from: range.from, to: range.to, events: range.events() })),
   }
 }

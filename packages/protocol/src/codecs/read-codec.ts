@@ -19,7 +19,6 @@ const fields = {
   point: 0x1a,
   nextBytes: 0x20,
   byTime: 0x28,
-  baseline: 0x31,
   range: { topic: 0x0a, block: 0x12, from: 0x18, to: 0x20 },
 } as const
 
@@ -34,15 +33,13 @@ export interface ReadMessage {
   nextBytes?: number | undefined
   /** In the first message of a read with `since` or `until`: true if the server has applied them. */
   byTime?: boolean | undefined
-  /** In the first message of a follower that refuses gaps: no topic was trimmed beyond this id when it began. */
-  baseline?: bigint | undefined
 }
 
 const names = new NameCache()
 const encoder = new TextEncoder()
 
 export function encodeRead(message: ReadMessage): Uint8Array {
-  const { ranges, beganAfter, point, nextBytes = 0, baseline } = message
+  const { ranges, beganAfter, point, nextBytes = 0 } = message
   const byTime = message.byTime === true ? 1 : 0
   const sizes = ranges.map(rangeSize)
   const blocks = sizes.reduce((sum, size) => sum + bytesFieldSize(size), 0)
@@ -53,8 +50,7 @@ export function encodeRead(message: ReadMessage): Uint8Array {
       (beganAfter === undefined ? 0 : 9) +
       pointSize +
       varintFieldSize(nextBytes) +
-      varintFieldSize(byTime) +
-      (baseline === undefined ? 0 : 9),
+      varintFieldSize(byTime),
   )
   for (const [index, { block, from, to }] of ranges.entries()) {
     writer
@@ -67,9 +63,7 @@ export function encodeRead(message: ReadMessage): Uint8Array {
   }
   if (beganAfter !== undefined) writer.fixed64Field(fields.beganAfter, beganAfter)
   if (pointBytes !== undefined) writer.bytesField(fields.point, pointBytes)
-  writer.varintField(fields.nextBytes, nextBytes).varintField(fields.byTime, byTime)
-  if (baseline !== undefined) writer.fixed64Field(fields.baseline, baseline)
-  return writer.bytes
+  return writer.varintField(fields.nextBytes, nextBytes).varintField(fields.byTime, byTime).bytes
 }
 
 function rangeSize({ block, from, to }: BlockRange): number {
@@ -95,7 +89,6 @@ export function decodeRead(bytes: Uint8Array): ReadMessage {
     else if (tag === fields.point) message.point = reader.string()
     else if (tag === fields.nextBytes) message.nextBytes = reader.varint()
     else if (tag === fields.byTime) message.byTime = reader.bool()
-    else if (tag === fields.baseline) message.baseline = reader.fixed64()
     else reader.skip(tag)
   }
   return message

@@ -3,7 +3,7 @@
  * ReadEvents streams one message for each event.
  */
 import type { Metadata, ServerDuplexStream } from '@grpc/grpc-js'
-import { GoetheError, type ReadOptions, type ReadTopics } from '@goethe/core'
+import { GoetheError, type ReadOptions } from '@goethe/core'
 import { isWholeLog } from '@goethe/core/internal/arguments'
 import type { BlockRange } from '@goethe/core/internal/format'
 import {
@@ -25,7 +25,6 @@ import { incoming } from './incoming.js'
 import { asBlocks } from './read-blocks.js'
 import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
-import { continuedBatches, newBaseline } from '../store/follower-gaps.js'
 import { followsFromMovingStart, idBeforeFollower } from '../store/follower-start.js'
 import { type Continuity, continuityOf } from '../store/read-continuity.js'
 import type { BlockReader } from '../store/served-log.js'
@@ -41,8 +40,6 @@ type ReadStream = ServerDuplexStream<messages.ReadRequest, ReadMessage | message
 /** A read that has passed the checks of rights and limits. */
 interface OpenRead {
   readonly request: messages.ReadRequest
-  readonly topics: ReadTopics
-  readonly options: ReadOptions
   readonly reader: BlockReader
   /** For a read that follows from the end or from a time: the id after which it begins. */
   readonly beganAfter: bigint | undefined
@@ -133,7 +130,7 @@ async function answerRead(
   headers.set(endingReadsHeader, '1')
   const stopWatch = continuity?.watch(fail)
   try {
-    await send(call, stream, { request, topics, options, reader, beganAfter, continuity, headers })
+    await send(call, stream, { request, reader, beganAfter, continuity, headers })
     await continuity?.check()
   } finally {
     stopWatch?.()
@@ -151,24 +148,17 @@ const sendEvents: Send = async ({ context, signal }, stream, { request, reader, 
 }
 
 /** Sends the blocks mostly as they are stored. */
-const sendBlocks: Send = async ({ log, context, signal }, stream, open) => {
-  const { request, topics, options, reader, beganAfter, continuity, headers } = open
+const sendBlocks: Send = async ({ context, signal }, stream, open) => {
+  const { request, reader, beganAfter, continuity, headers } = open
   const { clock, config } = context
   const heartbeat = { clock, intervalMs: config.keepalive.timeMs, message: { ranges: [] } }
   const heartbeats = request.follow ? startHeartbeats(stream, headers, heartbeat) : undefined
   try {
     stream.sendMetadata(headers)
     const byTime = isPeriodRequest(request)
-    // After the headers, because a follower that has begun outlasts an outage of the database.
-    const followed = { topics, options, baseline: request.baseline }
-    const baseline = await newBaseline(log, context, followed)
-    if ((beganAfter ?? baseline) !== undefined || byTime)
-      await write(stream, { ranges: [], beganAfter, byTime, baseline }, signal)
-    const continued = continuedBatches(log, context, followed, {
-      batchesOf: (rest) => rest.blocks(),
-      countOf: eventsIn,
-    })
-    for await (const ranges of continued ?? reader.blocks()) {
+    if (beganAfter !== undefined || byTime)
+      await write(stream, { ranges: [], beganAfter, byTime }, signal)
+    for await (const ranges of reader.blocks()) {
       const blocks = asBlocks(ranges, request.reverse)
       const sent = blocks.flatMap((range) => sentRanges(range, request))
       for (const part of messagesOf(sent)) {
@@ -230,7 +220,7 @@ function* messagesOf(ranges: readonly BlockRange[]): Generator<BlockRange[], voi
   if (part.length > 0) yield part
 }
 
-export function eventsIn(ranges: readonly { readonly count: number }[]): number {
+export function eventsIn(ranges: readonly BlockRange[]): number {
   return ranges.reduce((sum, { count }) => sum + count, 0)
 }
 

@@ -35,8 +35,6 @@ export class LiveEvents implements EventSource {
   readonly #requests: Requests
   #request: ReadRequest
   #stream: Stream | undefined
-  /** From the first stream. With it, the server of a later stream notices a trim in between. */
-  #baseline: string | undefined
   #heartbeatMs = heartbeatMsDefault
   /** True once the server has said that it stops: the end of the stream is not that of the read. */
   #stops = false
@@ -107,7 +105,6 @@ export class LiveEvents implements EventSource {
       ...readQuery(this.#request),
       follow: true,
       point: this.point,
-      baseline: this.#baseline,
       limit: limit === Infinity ? undefined : limit,
     }
     const turn = await this.#requests.turns.take(() => this.#giveWay(), signal)
@@ -162,7 +159,6 @@ export class LiveEvents implements EventSource {
     const id = block.get('id')
     if (id !== undefined) this.#request = restAfter(this.#request, BigInt(id))
     this.point = block.get('point') ?? this.point
-    this.#baseline ??= block.get('baseline')
     this.#heartbeatMs = Number(block.get('heartbeat') ?? this.#heartbeatMs)
     // A comment line of server-sent events is a field without a name.
     if (block.get('') === 'the server stops') this.#stops = true

@@ -5,8 +5,6 @@
  *   them, and rejects only if it must go on. So a trim beyond its `to`, its `limit` or its end does not count.
  * - The reader compares the sequences of each topic, which have no gaps. That also covers the time between two requests
  *   of a client, and a server or a schema of release 0.14.
- * - When a client's follower reconnects, the server looks for trims of events that have arrived since the read began
- *   (`follower-gaps.ts` in the server).
  *
  * Without `follow`, `toArray` counts only the topics of which it has events, and then reads again. Other topics look
  * as if the trim had come first. Otherwise it would never end beside a queue that is trimmed steadily.

@@ -19,8 +19,6 @@ interface FeedOptions {
   heartbeatMs: number | undefined
   /** The id after which the feed begins, if it is known. Clients that reconnect continue there. */
   beginsAfter?: bigint | undefined
-  /** Finds the field `baseline`, which comes before the first server-sent event. Browsers skip it. */
-  findBaseline?: (() => Promise<bigint | undefined>) | undefined
   /**
    * The id that the feed sends if it is complete without any event. A browser reconnects with it, and then gets status
    * 204.
@@ -72,9 +70,6 @@ export async function* eventFeed(
     // The client waits for the headers, which are sent with the first bytes.
     if (format === 'sse') yield headText(options)
     else if (follows) yield ''
-    // After the first bytes, because a follower that has begun outlasts an outage of the database.
-    const baseline = format === 'sse' ? await options.findBaseline?.() : undefined
-    if (baseline !== undefined) yield `baseline: ${baseline}\n\n`
     for await (const events of withHeartbeats(batches, options.clock, options.heartbeatMs)) {
       if (events === undefined) {
         yield format === 'sse' ? ': heartbeat\n\n' : newline

@@ -12,7 +12,6 @@ import { abortedError } from '@goethe/core/internal/basics'
 import { logOrderKey } from '@goethe/core/internal/read'
 import { isPeriod } from '@goethe/core/internal/time'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { continuedBatches, newBaseline } from '../../store/follower-gaps.js'
 import { followsFromMovingStart, idBeforeFollower } from '../../store/follower-start.js'
 import { continuityOf } from '../../store/read-continuity.js'
 import type { ServerContext } from '../../server-context.js'
@@ -26,7 +25,6 @@ import { checkLowStart } from './low-start.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
 import { type ReadParameters, exactRead, hasMovingStart } from './read-options.js'
 import { matchOf } from '../parameters/match.js'
-import { parseEventId } from '../parameters/position.js'
 import { object, topicParams } from '../parameters/schemas.js'
 import {
   deadLettersProperty,
@@ -40,7 +38,6 @@ import { closingId, isFinished } from './finished-streams.js'
 
 interface ReadQuery extends ReadParameters {
   point?: string
-  baseline?: string
   checkCursor?: string
   payload: PayloadFormat
   topic?: string[]
@@ -133,8 +130,6 @@ async function read(
     scope: request,
     onWarning,
   })
-  const baseline =
-    query.baseline === undefined ? undefined : parseEventId('baseline', query.baseline)
   const log = logOf(request)
   // If another writer can replace this log's, the log may lack events that the client has seen. This checks that the
   // client's `point` is in the log's history. It is undefined where that cannot happen.
@@ -190,15 +185,9 @@ async function read(
     call.releaseAtEnd(context.metrics.tail('http'))
   }
   if (continuity !== undefined) call.releaseAtEnd(continuity.watch((error) => ending.abort(error)))
-  const followed = { topics, options: { ...rest, signal }, baseline }
-  const continued = continuedBatches(log, context, followed, {
-    batchesOf: (next) => next.batches(),
-    countOf: (events) => events.length,
-  })
-  const feed = eventFeed(continued ?? reader.batches(), {
+  const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,
-    findBaseline: () => newBaseline(log, context, followed),
     idSuffix,
     closingId: format === 'sse' ? closingId(log, options, range, context.clock.now()) : undefined,
     isInTimeOrder: isPeriod(options) && options[logOrderKey] !== true,

@@ -48,12 +48,6 @@ export const readProperties = {
     description:
       'Ends a forward read without a query or a period with GOETHE_EVENT_NOT_FOUND if a trim overtakes it',
   },
-  baseline: {
-    type: 'string',
-    description:
-      'With follow and refuseGaps: the `baseline` in the first server-sent events of the read that this one continues. ' +
-      'A trim that has removed a later event in between then ends the read too',
-  },
   limit: { type: 'integer', minimum: 0, description: 'Largest number of events' },
   reverse: { type: 'boolean', description: 'Newest events first' },
   follow: {
