@@ -36,6 +36,15 @@ it('has every method of a client', async () => {
   expect(names.filter((name) => !(name in log) && !ofServers.includes(name as string))).toEqual([])
 })
 
+it('names the caller in the stack of a wrong append', async () => {
+  await using directory = await SharedDirectory.create()
+  const log = await directory.open()
+  const appendWithoutTopic = () => log.append('', 'Faust')
+  await expect(appendWithoutTopic()).rejects.toMatchObject({
+    stack: expect.stringContaining('appendWithoutTopic'),
+  })
+})
+
 it('gives a new directory one owner if several open it at once', async () => {
   await using directory = await SharedDirectory.create()
   const logs = await Promise.all([1, 2, 3, 4].map(() => directory.open()))

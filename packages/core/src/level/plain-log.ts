@@ -122,10 +122,13 @@ export class PlainLog {
     return this.#stars.inTurn(patterns, () => this.#append(topic, payloads, options))
   }
 
-  /** Not an async function, which would cost two more promises for each append. */
+  /**
+   * Not an async function, which would cost two more promises for each append. The checks run outside the promise's
+   * function, whose frames would push the program's own call out of an error's stack.
+   */
   #append(topic: string, payloads: Payloads, options?: AppendOptions): Promise<Receipt> {
-    return new Promise<Receipt>((resolve) => {
-      const { validator, access, committer } = this.writing
+    try {
+      const { validator, access } = this.writing
       const part = validator.part(topic, payloads, options as AppendConditions | undefined)
       const signal = options?.signal
       if (signal !== undefined) checkSignal(signal)
@@ -134,7 +137,18 @@ export class PlainLog {
       if (refusal !== undefined) throw refusal
       const bytes = validator.queueBytes(part)
       const isSimple = signal === undefined && part.changes === undefined
-      const work = isSimple ? undefined : this.#workOf(parts, bytes, signal)
+      return this.#submit(parts, bytes, isSimple ? undefined : this.#workOf(parts, bytes, signal))
+    } catch (error) {
+      return Promise.reject(error as Error)
+    }
+  }
+
+  #submit(
+    parts: readonly AppendPart[],
+    bytes: number,
+    work: WorkOptions | undefined,
+  ): Promise<Receipt> {
+    return new Promise<Receipt>((resolve) => {
       // The committer ends the work with the receipts, or with a promise that rejects.
       const end = (outcome: Receipt[] | Promise<never>): void => {
         if (!Array.isArray(outcome)) resolve(outcome)
@@ -142,7 +156,7 @@ export class PlainLog {
         else
           resolve(this.lifecycle.appends.add(this.#compared(parts, outcome)).then(([one]) => one!))
       }
-      committer.submit(new Work(parts, bytes, work, end))
+      this.writing.committer.submit(new Work(parts, bytes, work, end))
     })
   }
 
