@@ -1,6 +1,6 @@
 /**
  * Decides where a restore to a time ends, and what it may lack. A link, which is one upload, has the time of its
- * writer's clock. Where that looks wrong, the time at which the bucket has stored the link decides.
+ * writer's clock. If that time looks wrong, the restore uses the time at which the bucket stored the link.
  *
  * A link also has `since`: the links before it have all writes that were acknowledged before that time. A claim is the
  * first link of a writer, and a link of the kind 'released' is its last. A checkpoint is a full copy.

@@ -53,7 +53,7 @@ export function commandHandler(
     }
     if (signal.aborted) return fail(`the command ran longer than ${formatDuration(timeout!)}`)
     if (failure === undefined) return delivery.ack()
-    // What has ended the command, such as a closed pipe, ends this process too. The event is not to blame.
+    // This process is ending for the same reason as the command, such as a closed pipe. So the event has not failed.
     if (await isByEnding(failure, shell)) return 'interrupted'
     if (failure.code !== postponeExitCode || postpone === undefined) return fail(failure.message)
     await note(`the command has postponed it by ${formatDuration(postpone)}`)
