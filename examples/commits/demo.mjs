@@ -78,7 +78,7 @@ async function load(log, path) {
 async function show(log) {
   const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
   if (topics.length === 0) {
-    console.log('  The file holds no events')
+    console.log('  The file contains no events')
     return
   }
   heading(`Topics (${topics.length})`)

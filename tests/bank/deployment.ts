@@ -34,7 +34,8 @@ export class Deployment {
     this.#host = { isDead: false, hasEarlierRelease: hasEarlierRelease(libraries), ...host }
     const onError = (error: unknown): void => {
       if (this.#host.isDead || String(error).includes('leaves such runs to other workers')) return
-      if (!String(error).includes(' is held.'))
+      // Release 0.14 says "held".
+      if (!/ is (suspended|held)\./.test(String(error)))
         host.judge.findings.add('error', String((error as Error).stack))
       else if (!host.mayMisfit) host.judge.findings.add('needless stop', String(error))
     }

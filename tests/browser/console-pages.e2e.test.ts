@@ -296,7 +296,7 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     )
     await user.open('topics/kept')
     await user.button('Retention').click()
-    await user.dialog.getByText('The present limits are unknown').waitFor()
+    await user.dialog.getByText('The present retention is unknown').waitFor()
     expect(await user.button('Keep everything').isDisabled()).toBe(true)
     await user.assertPreview('Number of events', '1000', /is unknown/)
     expect(await user.button('Set').isDisabled()).toBe(true)

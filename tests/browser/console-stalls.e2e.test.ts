@@ -66,7 +66,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       const user = await server.visit('workflows/orphan?topic=gone')
       const reason = "lacks version 1 of the workflow 'order'"
       await user.page.getByText(reason).waitFor()
-      await user.assertTexts('.facts .state').toEqual(['Held'])
+      await user.assertTexts('.facts .state').toEqual(['Suspended'])
       await user.assertTexts('.title button').toEqual(['Cancel'])
       await user.open('')
       await user.page.locator('.attention').getByText(reason).waitFor()
@@ -77,17 +77,17 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await user.assertOutcome('success', /^Ended orphan/)
     })
 
-    test('the cancellation of a held run says that it waits, and a forced retry lets it go on', async () => {
+    test('the cancellation of a suspended run says that it waits, and a forced retry lets it go on', async () => {
       await work('changed', { order: waitAs('pack') }, 'held')
       const flows = release('changed', { order: waitAs('wrap') })
       await using _worker = await flows.work()
       await log.append('payments', { type: 'Paid', tags: ['held'] })
       const user = await server.visit('workflows/held?topic=changed')
-      await user.assertTexts('.facts .state').toEqual(['Held'])
+      await user.assertTexts('.facts .state').toEqual(['Suspended'])
       await user.button('Cancel').click()
       await user.dialog.getByText('the cancellation waits').waitFor()
       await user.confirm('Cancel the run')
-      await user.assertOutcome('problem', /The work waits, because the run is held/)
+      await user.assertOutcome('problem', /The work waits, because the run is suspended/)
       await user.button('Retry').click()
       await user.dialog.getByLabel('Force it').check()
       await user.confirm('Retry')

@@ -305,7 +305,7 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     await expect.poll(async () => (await listed()).sort()).toEqual(['held', 'other'])
   })
 
-  test('lists a held run, and shows how the code differs', async () => {
+  test('lists a suspended run, and shows how the code differs', async () => {
     await work({ egmont: 'collect' }, 'releases')
     const collect = (run: Run) => run.step('audit', () => true)
     const options = { topic: 'releases', watch: ['payments'], onError: () => undefined }
@@ -313,7 +313,7 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     await log.append('payments', { type: 'Paid', tags: ['egmont'] })
     await worker.idle()
     await logIn('admin', 'workflows?topic=releases')
-    await link('Held').click()
+    await link('Suspended').click()
     await link('egmont').click()
     await page.getByText("the run began 'paid', but the code begins 'audit'").first().waitFor()
     await assertNoBarriers()

@@ -148,7 +148,7 @@ function startConnections(
   if (totalMax < connectionsMax) {
     parts.logger.info(
       { connectionsMax, totalMax, filesMax },
-      'The limit of open files (ulimit -n) allows fewer connections than limits.connectionsMax',
+      'The maximum of open files (ulimit -n) allows fewer connections than limits.connectionsMax',
     )
   }
   return new Connections({ ...parts, connectionsMax, totalMax })

@@ -32,7 +32,9 @@ export class Shop {
     const options = {
       ...(strict && { strict }),
       watch: ['payments'],
-      onError: (error: unknown) => String(error).includes(' is held.') || shop.#errors.push(error),
+      // Release 0.14 says "held".
+      onError: (error: unknown) =>
+        / is (suspended|held)\./.test(String(error)) || shop.#errors.push(error),
     }
     shop.log = await open(shop.clock)
     shop.old = released.workflows(shop.log, shop.#definitions('old'), options)

@@ -72,7 +72,7 @@ export class Story {
       {
         strict,
         onError: (error) =>
-          String(error).includes(' is held.')
+          String(error).includes(' is suspended.')
             ? this.reports.push(String(error))
             : this.#bench.errors.push(error),
       },

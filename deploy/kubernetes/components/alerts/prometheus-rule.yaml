@@ -178,7 +178,7 @@ spec:
             severity: warning
           annotations:
             summary: A transaction in the database keeps the appends of {{ $labels.job }} waiting.
-            action: Run `goethe doctor` in a pod. It names the connection that holds the lock.
+            action: Run `goethe doctor` in a pod. It names the connection that has the lock.
         - alert: GoetheBucketFails
           expr: goethe_bucket_failing > 0
           for: 5m
@@ -217,7 +217,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A run of a workflow in {{ $labels.job }} is held, because the code of its workers does not fit it.
+            summary: A run of a workflow in {{ $labels.job }} is suspended, because the code of its workers does not fit it.
             action: Run `goethe workflows --held`, with `--topic` for another journal. Roll the release back, or guard its change with `run.patched`.
         - alert: GoetheWorkflowOwesUndo
           expr: max by (namespace, job, journal) (goethe_workflow_owing_runs) > 0

@@ -16,7 +16,7 @@ const rowFaults: Partial<Record<GoetheErrorCode, string>> = {
 }
 
 const sizeAdvice =
-  'Remove the row, or store only a part of it with --data-field. If it holds an array of events, pass --array-field FIELD'
+  'Remove the row, or store only a part of it with --data-field. If it contains an array of events, pass --array-field FIELD'
 
 function sizeFaultOf(bytes: number, bytesMax: number): string {
   return `an event of ${formatCount(bytes)} bytes, which is more than ${formatCount(bytesMax)}`

@@ -29,7 +29,7 @@ export function commandLinesOf(
     // A secret must not appear on a terminal, nor in the log of a job.
     if (name === 'token' || (name === 'postgres' && !publicAddress.test(value as string))) {
       const variable = `GOETHE_${name.toUpperCase()}`
-      hints.push(`The variable ${variable} must hold the value of ${option.long}`)
+      hints.push(`The variable ${variable} must contain the value of ${option.long}`)
       return [option.long!, `"$${variable}"`]
     }
     if (name === 'columns') return [option.long!, shellWord((value as string[]).join(','))]

@@ -12,7 +12,7 @@ export function refuseEmptyValues(command: Command): void {
       if (value !== '') return
       throw new Failure(`${option.long} is empty`, {
         advice:
-          'Pass a value, or leave the option out. If a variable holds the value, check that it is set',
+          'Pass a value, or leave the option out. If the value comes from a variable, check that it is set',
         exitCode: exitCode.wrongUsage,
       })
     })

@@ -37,7 +37,7 @@ export function withEventOptions(command: Command): Command {
 /** Adds --type-field, --tag-field and --meta-field to a command that appends. */
 function withAttributeFieldOptions(command: Command): Command {
   const options = [
-    new Option('--type-field <field>', 'JSON field or column that holds the type'),
+    new Option('--type-field <field>', 'JSON field or column that contains the type'),
     new Option(
       '--tag-field <field>',
       'field that becomes a tag: customer makes customer:4, and buyer=customer makes buyer:4; ' +

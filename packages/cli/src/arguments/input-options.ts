@@ -30,7 +30,7 @@ export function withInputOptions(command: Command): Command {
     ).argParser(repeatable((prefix) => prefix)),
     new Option(
       '--array-field <field>',
-      'JSON field whose array holds the events, such as Records or hits.hits',
+      'JSON field whose array contains the events, such as Records or hits.hits',
     ),
     new Option(
       '--allow-missing-array',

@@ -7,7 +7,7 @@ export function withTimeOptions(command: Command): Command {
   const options = [
     new Option(
       '--time-field <field>',
-      'field or column that holds the time, or two: date,time (default: the present)',
+      'field or column that contains the time, or two: date,time (default: the present)',
     ),
     new Option('--time-format <format>', "form of the times, such as '%d.%m.%Y %H:%M'"),
     new Option(

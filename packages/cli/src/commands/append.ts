@@ -96,7 +96,7 @@ export function appendCommand(shell: Shell): Command {
         'append only once with this key; not for lines',
       ).helpGroup(conditionsHeading),
     )
-    .option('--topic-field <field>', 'JSON field that holds the topic')
+    .option('--topic-field <field>', 'JSON field that contains the topic')
     .option('--allow-changed', 'with --key-field: skip rows whose stored version has other content')
     .option(
       '--skip <count>',
@@ -144,7 +144,7 @@ ${timeHelp}
 If the command fails midway, the log has the first events of the input and no others. The command
 prints how many it appended, and how to continue with --skip. With --key-field, run the same command
 again: the log skips each row whose key its topic has.`,
-      `Conditions are optimistic concurrency control. If one does not hold, nothing is appended and the exit
+      `Conditions are optimistic concurrency control. If one is not met, nothing is appended and the exit
 code is 4. --expect 5 appends only if the last event of the topic is #5. With several lines, each line
 must directly follow the one before it, or it is not appended.
 

@@ -116,7 +116,7 @@ export function consumeCommand(shell: Shell): Command {
     .addOption(
       new Option(
         '--max-attempts <number>',
-        "attempts before a dead letter, or 'Infinity' (default: 100; with --order-by, no limit)",
+        "attempts before a dead letter, or 'Infinity' (default: 100; with --order-by, Infinity)",
       ).argParser((text) => (text === 'Infinity' ? Infinity : parseCount(text))),
     )
     .option('--dead-letter <topic>', 'topic for dead letters (default: TOPIC/dead-letters)')

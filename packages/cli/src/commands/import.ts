@@ -32,7 +32,7 @@ export function importCommand(shell: Shell): Command {
   const command = logCommand('import', 'Append archived events with their original times.')
     .argument('[file...]', 'files, with events in any order; - is standard input', ['-'])
     .option('--topic <topic>', 'topic of all events, or of events without a topic field')
-    .option('--topic-field <field>', 'JSON field that holds the topic, or a path: data.source')
+    .option('--topic-field <field>', 'JSON field that contains the topic, or a path: data.source')
     .option('--resume', 'continue an interrupted import: skip events that are already imported')
     .addOption(
       new Option(

@@ -14,7 +14,7 @@ export function pauseCommand(shell: Shell): Command {
     details: [
       `The workers finish their running events, and start no others until goethe resume. The command does
 not wait for the running events; goethe cursors lists them. The pause is stored, so it survives
-restarts and holds for new workers. Appends continue, so the lag grows.`,
+restarts and applies to new workers. Appends continue, so the lag grows.`,
     ],
     examples: [
       ['goethe pause mails mailer', 'send no mails for now'],

@@ -150,7 +150,8 @@ async function checkComplete(log: EventLogApi, { lastId }: TransferResult): Prom
 /** Blames the backup file instead of the log, in which `goethe verify` would find nothing. */
 function noBackup(name: string, cause: GoetheError): Failure {
   return new Failure(`${name} is damaged or is not a backup: ${messageOf(cause)}`, {
-    advice: 'Restore another copy of the backup. If the file holds JSON lines, use `goethe import`',
+    advice:
+      'Restore another copy of the backup. If the file contains JSON lines, use `goethe import`',
     cause,
   })
 }

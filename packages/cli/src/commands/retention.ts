@@ -33,7 +33,7 @@ export function retentionCommand(shell: Shell): Command {
     )
     .option('--count <number>', 'keep this many of the newest events', parseCount)
     .addOption(
-      new Option('--clear', 'remove all limits and keep everything').conflicts([
+      new Option('--clear', 'remove the retention and keep everything').conflicts([
         'age',
         'size',
         'count',
@@ -55,9 +55,9 @@ export function retentionCommand(shell: Shell): Command {
     })
   return withManual(command, {
     details: [
-      `Without a limit, the command shows the current retention. New limits replace all old ones. With
-several limits, an event is removed as soon as it exceeds one of them. The process that has the log
-open enforces the limits about once a minute. Events that a consumer or a projection holds are
+      `Without an option, the command shows the current retention. A new retention replaces the whole old one.
+With several maximums, an event is removed as soon as it exceeds one of them. The process that has the
+log open enforces the retention about once a minute. Events that a consumer or a projection holds are
 kept. Within --size, so is an event with an idempotency key until it is a day old, with all later
 ones. The age counts from an event's time, but each event stays for a day after its arrival, or for
 the age if that is shorter. The command first prints how many events it will remove, and their span of
@@ -77,7 +77,7 @@ Write minutes as min, because m could mean months. For all formats, see docs/ref
   })
 }
 
-/** Prints what the new limits do, and asks for confirmation if there is a terminal. */
+/** Prints what the new retention does, and asks for confirmation if there is a terminal. */
 async function announce(
   shell: Shell,
   log: EventLogApi,
@@ -101,7 +101,7 @@ function effectsOf(topic: string, preview: RemovalPreview): string[] {
   return [
     count > 0 &&
       `${removalText(topic, preview)} This happens within about a minute while the log is open. ` +
-        'After that, events are removed as soon as they exceed a limit.',
+        'After that, events are removed as soon as they exceed a maximum.',
     delayedCount > 0 &&
       (heldBy === undefined
         ? `Within a day, this removes ${plural(delayedCount, 'event')} of ${name} that the log still spares.`

@@ -35,7 +35,7 @@ export function retryCommand(shell: Shell): Command {
   return withManual(command, {
     details: [
       `The command ends the delays of retries and of postponed jobs, also while no worker runs. The jobs
-keep their attempts, and an order, a limit or a pause still holds. To retry dead letters, use
+keep their attempts, and an order, a limit or a pause still applies. To retry dead letters, use
 goethe dead-letters --replay. goethe cursors TOPIC CONSUMER --json lists the ids of the delayed jobs.`,
     ],
     examples: [

@@ -20,7 +20,7 @@ export function tokenCommand(shell: Shell): Command {
     .description('Create an access token and its entry for the server configuration.')
     .option(
       '--name <name>',
-      'name of the holder, for the log and the limits of the server',
+      'name of the caller, for the log and the rate limits of the server',
       parseName,
       'me',
     )

@@ -435,7 +435,7 @@ describe('backup and restore', () => {
     const { code, stderr } = await goethe(['restore', file])
     expect(code).toBe(1)
     expect(stderr).toContain(`${file} is damaged or is not a backup`)
-    expect(stderr).toContain('If the file holds JSON lines, use `goethe import`')
+    expect(stderr).toContain('If the file contains JSON lines, use `goethe import`')
   })
 
   test('a file is refused as a log directory', async () => {

@@ -1,5 +1,5 @@
 /**
- * `goethe workflows` shows, cancels and retries runs. A run is held while no worker has code that fits its stored
+ * `goethe workflows` shows, cancels and retries runs. A run is suspended (`held`) while no worker has code that fits its stored
  * operations, and it is owing if it was stopped with undos left. The workers form the consumer 'executor' of the
  * journal, which is the topic with the runs. A stopped run is one that a worker has failed because it cannot go on
  * safely. It has the state 'failed' and the error 'Stopped'.
@@ -44,7 +44,7 @@ export function workflowsCommand(shell: Shell): Command {
     .addOption(
       new Option(
         '--held',
-        'list or count only the runs that the code of the workers does not fit',
+        'list or count only the suspended runs, which no worker can go on with',
       ).conflicts(['owing', 'retry']),
     )
     .addOption(
@@ -63,7 +63,7 @@ export function workflowsCommand(shell: Shell): Command {
     .option('--cancel', 'cancel the run, which then cleans up and runs its undos')
     .option(
       '--force',
-      'with --cancel: end the run at once, without a worker and without clean-up or undos; with --retry: go on despite work after the error, or overrule the stop or the hold that the run shows',
+      'with --cancel: end the run at once, without a worker and without clean-up or undos; with --retry: go on despite work after the error, or overrule the stop or the suspension that the run shows',
     )
     .addOption(
       new Option('--retry', 'continue the failed run, or all failed runs of --workflow').conflicts(
@@ -196,7 +196,7 @@ async function cancel(
       const { state, heldBecause } = await runs.describe(id)
       if (heldBecause !== undefined)
         await shell.notes.line(
-          `The cancellation waits, because ${name} is held until a worker has its code. --cancel --force ends it at once`,
+          `The cancellation waits, because ${name} is suspended until a worker has its code. --cancel --force ends it at once`,
         )
       const text = state === 'cancelled' ? 'is cancelled' : 'will be cancelled by a worker'
       return report(shell, options, { id, cancelled: true }, `${name} ${text}`)
@@ -226,7 +226,7 @@ async function retry(
   }
   const { state, isUndone, heldBecause } = await runs.describe(id)
   if (heldBecause !== undefined)
-    throw new Failure(`Run ${name} is held, and needs no retry once a worker has its code`, {
+    throw new Failure(`Run ${name} is suspended, and needs no retry once a worker has its code`, {
       advice: escapeControls(heldBecause),
     })
   if (isUndone)

@@ -36,7 +36,7 @@ export async function list(shell: Shell, runs: WorkflowRuns, options: ListOption
   const { state, owing, held, limit = rowsDefault } = options
   const rows = await Array.fromAsync(listed(shell, runs, { ...options, limit: limit + 1 }))
   if (rows.length === 0 && owing) return notes.line('no stopped runs that owe an undo')
-  if (rows.length === 0 && held) return notes.line('no held runs')
+  if (rows.length === 0 && held) return notes.line('no suspended runs')
   if (rows.length === 0) return notes.line(state === undefined ? 'no runs' : `no ${state} runs`)
   await output.lines(await runListLines(rows.slice(0, limit), output.colors))
   if (rows.length > limit) await notes.line('There are more runs; --limit or --json lists them')

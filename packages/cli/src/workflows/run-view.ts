@@ -1,5 +1,5 @@
 /**
- * The runs of workflows, as text for people. A run is queued until a worker begins it, and held while no worker has
+ * The runs of workflows, as text for people. A run is queued until a worker begins it, and suspended while no worker has
  * code that fits its stored operations. It is owing if it was stopped with undos left.
  */
 import { formatDuration, readableJson } from '@goethe/core/internal/text'
@@ -38,7 +38,7 @@ export function countLines(
   const others = ['waiting', 'completed', 'failed', 'cancelled'] as const
   return fieldLines([
     ['running', textOf('running') + queued],
-    ...(counts.held ? [['held', `${counts.held}; --held lists them`] as const] : []),
+    ...(counts.held ? [['suspended', `${counts.held}; --held lists them`] as const] : []),
     ...others.map((state) => [state, textOf(state)] as const),
     ['workers', String(workers ?? 'unknown without the permission consume')],
   ])
@@ -65,7 +65,7 @@ export async function runLines(
     ['run', run.id],
     ['workflow', workflow && `${workflow}, version ${version}`],
     ['state', stateText(run)],
-    ['held because', run.heldBecause],
+    ['suspended because', run.heldBecause],
     ['parent', run.parent],
     ['tags', run.tags.join(' ')],
     ['started', formatTime(run.startedAt)],
@@ -127,7 +127,7 @@ function stateText({
 }: RunStatus): string {
   const name = isQueued ? (state === 'waiting' ? 'delayed' : 'queued') : state
   const marks = [
-    heldBecause !== undefined && 'held',
+    heldBecause !== undefined && 'suspended',
     isCancelling && 'cancelling',
     isCancelIgnored && 'despite cancellation',
     isOwing ? 'owes undos' : isUndoing && 'undoing',

@@ -272,7 +272,7 @@ describe('in a directory', () => {
     expect(await results('r')).toMatchObject([{ state: 'completed' }])
   })
 
-  test('lists, counts and explains a held run, and cancels a stopped one', async () => {
+  test('lists, counts and explains a suspended run, and cancels a stopped one', async () => {
     await work({ collect: [1, 2] })
     {
       await using log = await place.open()
@@ -288,7 +288,9 @@ describe('in a directory', () => {
     }
     expect(await results('--held')).toMatchObject([{ id: 'order-1' }])
     expect(await results('--counts')).toMatchObject([{ running: 1, held: 1 }])
-    expect((await goethe('order-1 --text')).stdout).toMatch(/running, held\nheld because +The code/)
+    expect((await goethe('order-1 --text')).stdout).toMatch(
+      /running, suspended\nsuspended because +The code/,
+    )
     expect((await goethe('order-1 --retry')).stderr).toContain("the code begins 'rest'")
     expect(await results('stuck --cancel --yes')).toEqual([{ id: 'stuck', cancelled: true }])
   })

@@ -30,7 +30,7 @@ function tooManyBytes(part: StreamedAppend, max: number): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_TOO_LARGE',
     `An append of ${appendRequestSize(part)} bytes for topic '${part.topic}' is larger than the ` +
-      `largest message that the server accepts (limits.messageBytesMax, ${max}); append less at once, or raise that limit`,
+      `largest message that the server accepts (limits.messageBytesMax, ${max}); append less at once, or raise that setting`,
     { details: { topic: part.topic } },
   )
 }

@@ -41,6 +41,6 @@ test.each([
   [status.INTERNAL, 'Received RST_STREAM with code 0 (Call ended without gRPC status)', false],
   [status.INTERNAL, 'Received RST_STREAM with code 2 triggered by internal client error', false],
   [status.UNKNOWN, 'Received HTTP status code 500', false],
-])("the status %i (%s) points to a proxy's limits: %s", (code, details, expected) => {
+])("the status %i (%s) points to a proxy's maximums: %s", (code, details, expected) => {
   expect(errorOf({ code, details }).message.includes('client_max_body_size')).toBe(expected)
 })

@@ -10,7 +10,7 @@ export { asThrown, closedError, isDisconnect, isPassing, isUndone } from './erro
 const notImplemented = 'The server does not implement '
 
 const proxyAdvice =
-  "check the proxy's limits on the size and the duration of a request, such as client_max_body_size of nginx"
+  "check the proxy's maximum size and duration of a request, such as client_max_body_size of nginx"
 
 /** Creates the error of a call from its status and its trailer. */
 export function errorOf(failure: unknown): GoetheError {

@@ -193,7 +193,7 @@ class StreamUsage {
 function tooManyStreams(): GoetheError {
   return new GoetheError(
     'GOETHE_LIMIT',
-    `This client has reached its limit of ${connectionsMax} connections, and all are full of readers ` +
+    `This client has reached its maximum of ${connectionsMax} connections, and all are full of readers ` +
       'and consumers; close some of them, or read several topics with one reader',
   )
 }

@@ -60,6 +60,6 @@ export function noAnswerError({ options, address }: CallContext): GoetheError {
   }
   return new GoetheError(
     'GOETHE_DEADLINE',
-    `The server at goethe://${address} did not answer within ${options.deadlineMs} ms (deadlineMs); check the server, or raise that limit`,
+    `The server at goethe://${address} did not answer within ${options.deadlineMs} ms (deadlineMs); check the server, or raise that option`,
   )
 }

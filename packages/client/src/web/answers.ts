@@ -106,7 +106,10 @@ export function errorOfAnswer(
   }
   const message = `${url} answered ${status}, but not as a Goethe server does`
   if (status === 413) {
-    return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: check the proxy's limit`)
+    return new GoetheError(
+      'GOETHE_EVENT_TOO_LARGE',
+      `${message}: check the proxy's maximum size of a request`,
+    )
   }
   if (!isPassingStatus(status, hasWorked) || (mayLackRoute && (status === 404 || status === 501)))
     return new GoetheError('GOETHE_INVALID_ARGUMENT', message)

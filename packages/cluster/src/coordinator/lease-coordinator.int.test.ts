@@ -171,7 +171,7 @@ describe('the Lease', () => {
     })
     expect(said).toBe(
       'GOETHE_CORRUPT: The data in lease "goethe" in namespace "poets" is not the record of a ' +
-        'Goethe cluster: it has no annotation goethe.typusomega.io/format, and is held by ' +
+        'Goethe cluster: it has no annotation goethe.typusomega.io/format, and belongs to ' +
         'kube-scheduler. Use another place for the record, or remove the data if nobody ' +
         'needs it',
     )

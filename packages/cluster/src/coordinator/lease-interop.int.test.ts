@@ -181,7 +181,7 @@ function leaseInterop(who: string, access: ClusterAccess, kind: ElectorKind): vo
         role: 'candidate',
         epoch: 2,
         problem:
-          'the record is held by "other", which is no member of this cluster: the members wait until ' +
+          'the record belongs to "other", which is no member of this cluster: the members wait until ' +
           'the record is unchanged for 15 s',
       })
     })

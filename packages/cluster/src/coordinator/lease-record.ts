@@ -64,7 +64,7 @@ export function recordOfLease(lease: Lease, where: string): Omit<VersionedRecord
   const format = annotation('format')
   if (format === undefined) {
     const holder = spec.holderIdentity ?? 'nobody'
-    throw corruptRecord(where, `has no annotation ${prefix}format, and is held by ${holder}`)
+    throw corruptRecord(where, `has no annotation ${prefix}format, and belongs to ${holder}`)
   }
   checkRecordFormat(Number(format), where)
 

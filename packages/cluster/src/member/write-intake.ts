@@ -73,7 +73,7 @@ export class WriteIntake {
 function tooLarge(bytes: number, bytesMax: number): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_TOO_LARGE',
-    `A write of ${bytes} bytes does not fit into a message between members, whose limit is ${bytesMax}: ` +
+    `A write of ${bytes} bytes does not fit into a message between members, whose maximum is ${bytesMax}: ` +
       'write less at once, or allow larger messages (messageBytesMax) on all members',
   )
 }

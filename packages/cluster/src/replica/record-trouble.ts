@@ -42,7 +42,7 @@ export function holderTrouble(found: VersionedRecord | undefined): string | unde
   if (found?.heldBy === undefined) return undefined
   const { holder, leaseMs } = found.heldBy
   return (
-    `the record is held by ${JSON.stringify(holder)}, which is no member of this cluster: the members ` +
+    `the record belongs to ${JSON.stringify(holder)}, which is no member of this cluster: the members ` +
     `wait until the record is unchanged for ${Math.ceil(leaseMs / 1000)} s`
   )
 }

@@ -68,7 +68,7 @@ export class FetchServer {
       let bytes = 0
       const source = this.handler!(connection.peer!, Buffer.from(request), signal)
       for await (const chunk of source) {
-        assert(chunk.length <= this.#chunkBytesMax, 'a piece of bulk data is not above its limit')
+        assert(chunk.length <= this.#chunkBytesMax, 'a piece of bulk data is not above its maximum')
         connection.send('chunk', [chunk])
         bytes += chunk.length
         // A source that never waits and a fast reader would otherwise block heartbeats.

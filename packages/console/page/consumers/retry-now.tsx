@@ -29,7 +29,7 @@ export function RetryNowDialog({ cursor, job }: RetryNowProps): JSX.Element {
     <Dialog title={`Retry ${what} now?`} action="Retry now" onAction={retry}>
       <p>
         <b>{consumer}</b> of {topicsText(cursor)} does not wait for the rest of the delay. A job
-        that fails again uses up an attempt. Its order, its limits and a pause still hold.
+        that fails again uses up an attempt. Its order, its limits and a pause still apply.
       </p>
     </Dialog>
   )

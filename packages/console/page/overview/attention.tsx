@@ -120,7 +120,7 @@ function useWorkflowRows(): JSX.Element[] {
       </li>,
     ]
   }
-  // A run is owing if it was stopped with undos left, and held while no worker has code that fits it.
+  // A run is owing if it was stopped with undos left, and suspended while no worker has code that fits it.
   return failures.map(({ topic, count, isPartial, owing, held, heldBecause }) => {
     const href = linkTo(['workflows'], { topic, state: 'failed' })
     return (
@@ -138,7 +138,7 @@ function useWorkflowRows(): JSX.Element[] {
           {held.running > 0 && (
             <a href={linkTo(['workflows'], { topic, state: 'held' })} class="badge failed">
               {held.isPartial && 'At least '}
-              {plural(held.running, 'held run')}
+              {plural(held.running, 'suspended run')}
             </a>
           )}
           {heldBecause && <span class="quiet name">{heldBecause.split('. ')[0]}.</span>}

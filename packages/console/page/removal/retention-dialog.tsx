@@ -66,10 +66,10 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
       onAction={apply}
     >
       <p>
-        The log removes the oldest events when one of these is exceeded. Empty means no limit.
+        The log removes the oldest events when one of these is exceeded. Empty means no maximum.
         Finished dead letters go with their events, and open ones by age or size. Holds and
         idempotency keys can keep events for longer.
-        {!may('read', topic) && ' This replaces the present limits, which you may not read.'}
+        {!may('read', topic) && ' This replaces the present retention, which you may not read.'}
       </p>
       {limits.map(({ name, label, hint }, at) => (
         <Field
@@ -81,7 +81,7 @@ export function RetentionDialog({ topic }: { topic: string }): JSX.Element {
           onChange={(text) => setTyped((before) => ({ ...before, [name]: text }))}
         />
       ))}
-      <Problem text={problem && `The present limits are unknown. ${problem}`} />
+      <Problem text={problem && `The present retention is unknown. ${problem}`} />
       <ActionPreview preview={preview} textOf={effectText} />
       {!isEmpty && <p>{retentionNotice(retention)}</p>}
     </Dialog>

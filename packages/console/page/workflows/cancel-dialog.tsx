@@ -30,7 +30,7 @@ export function CancelDialog({ topic, run }: { topic: string; run: RunStatus }):
       <p>{effects[effect]} A cancelled run cannot be retried.</p>
       {run.heldBecause !== undefined && !run.isQueued && !force && (
         <p class="warning">
-          The run is held, so the cancellation waits until a worker has its code.
+          The run is suspended, so the cancellation waits until a worker has its code.
         </p>
       )}
       <label class="choice">
@@ -73,7 +73,7 @@ async function cancel(topic: string, shown: RunStatus, force: boolean): Promise<
       )
     if (after.heldBecause !== undefined)
       return shortfall(
-        `Asked ${id} to end. The work waits, because the run is held until a worker has its code. You can also end it at once.`,
+        `Asked ${id} to end. The work waits, because the run is suspended until a worker has its code. You can also end it at once.`,
       )
     return outcomeForRuns(`Asked ${id} to end.`, topic)
   }

@@ -14,14 +14,14 @@ export interface RecentFailures {
   readonly isPartial: boolean
   readonly owing: RunCounts
   readonly held: RunCounts
-  /** Why the last of them is held. */
+  /** Why the last of them is suspended. */
   readonly heldBecause: string | undefined
 }
 
 const dayMs = 86_400_000
 const refreshMs = 20_000
 
-/** The journals in which runs have failed during the last day, owe undos, or are held. */
+/** The journals in which runs have failed during the last day, owe undos, or are suspended. */
 export function useRecentFailures(): { failures: RecentFailures[]; problem: string | undefined } {
   const topics = journals.use() ?? []
   const { result = [], problem } = useAnswer(

@@ -14,12 +14,12 @@ interface RunActionsProps {
 }
 
 /**
- * A run is held while no worker has code that fits it. The message of a stopped or held run has these words if `force`
+ * A run is suspended while no worker has code that fits it. The message of a stopped or suspended run has these words if `force`
  * can continue it.
  */
 const adviceToForce = "with 'force'"
 
-/** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both, and so does a held one that `force` can continue. */
+/** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run gets both, and so does a suspended one that `force` can continue. */
 export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
   const canRetry =
     run.state === 'failed' && run.workflow !== undefined && !run.isErased && !run.isUndone
@@ -60,7 +60,7 @@ export function RunActions({ topic, run }: RunActionsProps): JSX.Element {
 function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
   const { id, parent, error, heldBecause } = run
   const isHeld = heldBecause !== undefined
-  // `force` applies to a held run, to a failed one that ran operations after its failure, and to some stopped ones.
+  // `force` applies to a suspended run, to a failed one that ran operations after its failure, and to some stopped ones.
   // A parent cannot skip the undo of its child, so its error names no operation.
   const mayForce =
     error?.name !== 'Stopped'
@@ -81,7 +81,7 @@ function RetryDialog({ topic, run }: RunActionsProps): JSX.Element {
         topic,
       )
     const change = isHeld
-      ? `the hold of ${id} has changed`
+      ? `the suspension of ${id} has changed`
       : `somebody has retried or cancelled ${id}`
     return shortfall(`Nothing was done, because ${change} meanwhile.`)
   }

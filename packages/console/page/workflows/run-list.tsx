@@ -21,7 +21,7 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
   const { query } = route.use()
   const { workflow, tag, after } = query
   const tab = tabs.find((one) => one === query['state'])
-  // Two tabs are no states. A run is owing if it was stopped with undos left, and held while no worker's code fits it.
+  // Two tabs are no states. A run is owing if it was stopped with undos left, and suspended while no worker's code fits it.
   const owing = tab === 'owing'
   const held = tab === 'held'
   const state = owing || held ? undefined : tab
@@ -54,7 +54,7 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
       {result?.runs.length === 0 && (
         <Empty>
           {result.next === undefined
-            ? `There are no ${after === undefined ? '' : 'more '}${held ? 'held' : (state ?? '')} runs${workflow ? ` of ${workflow}` : ''}${owing ? ' that are stopped and owe undos' : ''}.`
+            ? `There are no ${after === undefined ? '' : 'more '}${held ? 'suspended' : (state ?? '')} runs${workflow ? ` of ${workflow}` : ''}${owing ? ' that are stopped and owe undos' : ''}.`
             : 'The search has found no such run so far.'}
         </Empty>
       )}

@@ -9,7 +9,7 @@ type State =
   | RunStateName
   | RowState
   | RunUndo['state']
-  | 'held'
+  | 'suspended'
   | 'undoing'
   | 'owes undos'
   | 'failed and undone'
@@ -37,7 +37,7 @@ const tones: Record<State, string> = {
   undoing: 'caution',
   undone: 'active',
   skipped: 'redacted',
-  held: 'failed',
+  suspended: 'failed',
   'owes undos': 'failed',
   'failed and undone': 'failed',
 }
@@ -47,11 +47,11 @@ export function StateBadge({ state }: { state: State }): JSX.Element {
 }
 
 /**
- * `standstill` says why no worker goes on. A run without a worker must not appear as 'Running'. A run is 'held' while
+ * `standstill` says why no worker goes on. A run without a worker must not appear as 'Running'. A run is 'suspended' while
  * no worker can go on with it, and `isOwing` if it is stopped with undos left.
  */
 export function shownStateOf(run: RunStatus, standstill: Standstill | undefined): State {
-  if (run.heldBecause !== undefined) return 'held'
+  if (run.heldBecause !== undefined) return 'suspended'
   if (run.isOwing) return 'owes undos'
   if (run.isUndoing) return 'undoing'
   if (run.isUndone && run.state === 'failed') return 'failed and undone'

@@ -55,7 +55,11 @@ export function StateTabs({ chosen, counts, linkOf }: StateTabsProps): JSX.Eleme
       {[undefined, ...tabs].map((tab) => (
         <span key={tab}>
           <a href={linkOf(tab)} aria-current={tab === chosen ? 'page' : undefined}>
-            {tab === 'owing' ? 'Owes undos' : capitalized(tab ?? 'all')}
+            {tab === 'owing'
+              ? 'Owes undos'
+              : tab === 'held'
+                ? 'Suspended'
+                : capitalized(tab ?? 'all')}
           </a>{' '}
           {tab && counts && <Count counts={counts} tab={tab} />}
         </span>

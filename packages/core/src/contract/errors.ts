@@ -33,8 +33,8 @@ export const errorCodes = {
   GOETHE_IMPORT_INCOMPLETE: 'An import is incomplete; run importFrom() with the same export again.',
   GOETHE_INTERNAL: 'Goethe has a bug; the server logged the details.',
   GOETHE_INVALID_ARGUMENT: 'The request is invalid; correct the call.',
-  GOETHE_INVALID_STORE: 'The store cannot hold an event log, or could not be opened.',
-  GOETHE_LIMIT: 'The call exceeds a limit; retry after the given delay.',
+  GOETHE_INVALID_STORE: 'The store cannot contain an event log, or could not be opened.',
+  GOETHE_LIMIT: 'The call exceeds a maximum or a rate limit; retry after the given delay.',
   GOETHE_LOCKED: 'The store is already open; use the open log, or close it first.',
   GOETHE_NOT_EMPTY: 'An export can only be imported into an empty log or continue its own import.',
   GOETHE_NOT_LEADER:

@@ -212,19 +212,19 @@ function unnumberedTopicNote(place: string, field: string, topic: string): strin
 function checkFieldsExist(options: EventOptions, isImport: boolean): void {
   const hasTimes = options.timeField !== undefined || (isImport && options.format === 'events')
   if (!hasTimes && (options.timeFormat ?? options.timeZone) !== undefined) {
-    throw new InputError('--time-format and --time-zone need the field that holds the times', {
+    throw new InputError('--time-format and --time-zone need the field that contains the times', {
       advice: 'Pass --time-field FIELD',
       fault: 'options',
     })
   }
   if (options.decimalMark !== undefined && options.numberField === undefined) {
-    throw new InputError('--decimal-mark needs the fields that hold numbers', {
+    throw new InputError('--decimal-mark needs the fields that contain numbers', {
       advice: 'Pass --number-field FIELD',
       fault: 'options',
     })
   }
   if (options.dataAsText && options.dataField === undefined) {
-    throw new InputError('--data-as-text needs the field that holds the payload', {
+    throw new InputError('--data-as-text needs the field that contains the payload', {
       advice: 'Pass --data-field FIELD',
       fault: 'options',
     })
@@ -262,7 +262,7 @@ function checkNoSort({ sort, newestFirst }: EventOptions, advice: string): void 
 function checkTopic(topicOrField: string | undefined): void {
   if (topicOrField !== undefined) return
   throw new InputError('The topic of the events is missing', {
-    advice: 'Pass the topic, or --topic-field FIELD if a JSON field holds it',
+    advice: 'Pass the topic, or --topic-field FIELD if a JSON field contains it',
     fault: 'options',
   })
 }

@@ -96,7 +96,7 @@ const footerBytesMax = 4 * lineBytesMax
 
 function tooLong(name: string, count: number): InputError {
   return new InputError(
-    `--skip-footer ${count} would hold back more than ${footerBytesMax / 1024 / 1024} MiB of ${name}`,
+    `--skip-footer ${count} would buffer more than ${footerBytesMax / 1024 / 1024} MiB of ${name}`,
     { advice: 'Remove the footer from the input, and leave out --skip-footer' },
   )
 }

@@ -6,7 +6,7 @@ export const polledWorkersMax = 1000
 export function tooManyPolledWorkers(): GoetheError {
   return new GoetheError(
     'GOETHE_LIMIT',
-    `${polledWorkersMax} consumers are in use over HTTP, which is the limit; close some, or use gRPC`,
+    `${polledWorkersMax} consumers are in use over HTTP, which is the maximum; close some, or use gRPC`,
     { details: { retryDelayMs: 1000 } },
   )
 }

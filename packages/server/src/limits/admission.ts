@@ -65,7 +65,7 @@ export class Admission {
     if (count >= max) {
       throw new GoetheError(
         'GOETHE_LIMIT',
-        `${max} readers already wait for new events of '${key}' (limits.tailsPerTopic); close some, or raise that limit`,
+        `${max} readers already wait for new events of '${key}' (limits.tailsPerTopic); close some, or raise that setting`,
         { details: { retryDelayMs } },
       )
     }

@@ -124,8 +124,8 @@ export class Connections {
     if (port.refused++ > 0) return
     logger.warn(
       { protocol, connectionsMax, ...(this.#totalMax < Infinity && { totalMax: this.#totalMax }) },
-      'A connection was closed, because the server has reached its limit of connections ' +
-        '(limits.connectionsMax, and the limit of open files)',
+      'A connection was closed, because the server has reached its maximum of connections ' +
+        '(limits.connectionsMax, and the maximum of open files)',
     )
     const report = (): void => {
       const more = port.refused - 1

@@ -30,7 +30,7 @@ const ofConsumers: Measure<CursorCounts>[] = [
   },
   {
     name: 'waiting_partial',
-    help: '1 for a consumer that may have more waiting events, because the count has reached a limit.',
+    help: '1 for a consumer that may have more waiting events, because the count has reached a maximum.',
     of: ({ isWaitingPartial = false }) => Number(isWaitingPartial),
     join: Math.max,
   },
@@ -79,7 +79,7 @@ const ofProjections: Measure<ProjectionDescription>[] = [
   { name: 'lag_events', help: 'Events that a projection has not applied.', of: ({ lag }) => lag },
   {
     name: 'lag_partial',
-    help: '1 for a projection whose lag may be higher, because the count has reached a limit.',
+    help: '1 for a projection whose lag may be higher, because the count has reached a maximum.',
     of: ({ isLagPartial }) => Number(isLagPartial),
   },
   {

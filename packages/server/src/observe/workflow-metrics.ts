@@ -1,5 +1,5 @@
 /**
- * Metrics of workflow runs that have failed, or that are *held*, which means that no worker can continue them. No
+ * Metrics of workflow runs that have failed, or that are *suspended*, which means that no worker can continue them. No
  * cursor counts them, so the server reads them from their journals.
  */
 import type { BasicLogApi, CursorDescription } from '@goethe/core'
@@ -64,7 +64,7 @@ export function addWorkflowMetrics(
   )
   const held = gauge(
     'goethe_workflow_held_runs',
-    'Runs of a journal that are held, because the code of the workers does not fit them or a retention blocks them; at most 1,000.',
+    'Runs of a journal that are suspended, because the code of the workers does not fit them or a retention blocks them; at most 1,000.',
   )
   const secondsOf = ({ lastAt }: JournalFailures): number => (lastAt?.getTime() ?? 0) / 1000
   // The newest time of a shared series must come last.

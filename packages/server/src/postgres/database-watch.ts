@@ -104,7 +104,7 @@ function stateOf({ isReadOnly, log }: Inspected): WatchedState {
   if (log.lockWaitMs < longLockWaitMs) return { type: 'open' }
   return {
     type: 'open',
-    reason: "Appends are waiting, because a transaction holds the log's lock",
+    reason: "Appends are waiting, because a transaction has the log's lock",
     cause: `its pid in pg_stat_activity is ${log.lockHolder ?? 'unknown'}`,
   }
 }

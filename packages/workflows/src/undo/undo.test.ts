@@ -160,7 +160,7 @@ test('an interrupted first step is undone, even after a sweep and without its co
   await flows.sweep({ keepMs: 0 })
   await release(bug)
   await summary(day)
-  expect(bench.errors.splice(0).map(String)).toEqual([expect.stringContaining('is held')])
+  expect(bench.errors.splice(0).map(String)).toEqual([expect.stringContaining('is suspended')])
   expect(await cancel()).toBe('+a -a cancelled')
 })
 

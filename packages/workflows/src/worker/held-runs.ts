@@ -55,13 +55,15 @@ export async function holdForRetention(
   return delayAfter(Number(heldNs / 1_000_000n))
 }
 
-/** Call it after an execution that no retention has blocked. If the code does not fit, a new hold begins. */
+/** Call it after an execution that no retention has blocked. If the code does not fit, a new suspension begins. */
 export async function endHoldForLack(writer: RunWriter): Promise<void> {
   if (writer.state.held?.isLacking) await writer.write(() => verdict(writer.state))
 }
 
 function heldError({ id, started }: RunState, message: string): Error {
-  return new Error(`Run '${id}' of the workflow '${started!.data!.workflow}' is held. ${message}`)
+  return new Error(
+    `Run '${id}' of the workflow '${started!.data!.workflow}' is suspended. ${message}`,
+  )
 }
 
 function delayAfter(heldMs: number): number {

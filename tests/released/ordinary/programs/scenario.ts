@@ -58,7 +58,8 @@ async function play(story: Story, { goethe, log, clock }: Context): Promise<unkn
   let worker: Worker | undefined
   let wasHeld = false
   function onError(error: unknown): void {
-    if (String(error).includes(' is held.')) wasHeld = true
+    // Release 0.14 says "held".
+    if (/ is (suspended|held)\./.test(String(error))) wasHeld = true
     else console.error(error)
   }
   async function release(job: Workflow, children?: Definitions) {

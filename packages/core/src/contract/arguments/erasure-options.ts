@@ -78,7 +78,7 @@ function checkPeriod(options: Partial<RedactOptions>, clock: Clock): RedactedPer
     // A number in the wrong unit, or a lookup that has found nothing, would erase far more.
     if (time === undefined || !isTime(time)) {
       throw new ArgumentError(
-        `'${name}' of a redaction must be a time, such as a Date or '2026-01-31'; got ${describeValue(time)}. For no limit, leave the key out`,
+        `'${name}' of a redaction must be a time, such as a Date or '2026-01-31'; got ${describeValue(time)}. For no bound, leave the key out`,
       )
     }
     period[name] = dateOf(exactTime(name, time, clock))

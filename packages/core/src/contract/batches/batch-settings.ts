@@ -70,7 +70,7 @@ export function settingsFor(
   } = options
   if (size > reachable) {
     throw new ArgumentError(
-      `'size' must be at most ${reachable}, because the worker holds no more events at once; got ${size}. ` +
+      `'size' must be at most ${reachable}, because the worker takes no more events at once; got ${size}. ` +
         `Lower it, or change the consumer's option '${reason}'`,
     )
   }

@@ -55,7 +55,7 @@ export function batchesPauseWarning(consumer?: string, topics?: string): string 
 export function limitDiffersWarning(name: string): string {
   return warningText(
     'GOETHE_LIMIT_DIFFERS',
-    `Running workers define the limit '${name}' differently, so the strictest definition holds. ` +
+    `Running workers define the limit '${name}' differently, so the strictest definition applies. ` +
       "That is normal during a rolling update. Otherwise, give all of them the same 'concurrency', 'count' and 'perMs'",
   )
 }
@@ -63,7 +63,7 @@ export function limitDiffersWarning(name: string): string {
 export function limitEachDiffersWarning(consumer: string): string {
   return warningText(
     'GOETHE_LIMIT_DIFFERS',
-    `Running workers of consumer '${consumer}' define 'limitEach' differently. The 'by' that came first holds, with ` +
+    `Running workers of consumer '${consumer}' define 'limitEach' differently. The 'by' that came first applies, with ` +
       "its strictest numbers. That is normal during a rolling update. Otherwise, give all of them the same 'by', 'concurrency', 'count' and 'perMs'",
   )
 }
@@ -80,7 +80,7 @@ export function lostEventsWarning(consumer: string, topics: string, count: numbe
   return warningText(
     'GOETHE_EVENTS_LOST',
     `Consumer '${consumer}' of ${describeTopics(topics)} has lost ${count} unfinished ${count === 1 ? 'event' : 'events'} ` +
-      'to retention or a trim so far. The default hold ends after 14 days, and at a limit of bytes. For a hold without bounds, set { hold: true }, ' +
+      'to retention or a trim so far. The default hold ends after 14 days, and at a retention by bytes. For a hold without bounds, set { hold: true }, ' +
       'pass --hold in a command, or call setHold(). Dead letters count too, if retention or a trim of their source removes them',
   )
 }

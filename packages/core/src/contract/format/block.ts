@@ -196,7 +196,7 @@ export class Block {
       )
     }
     const block = new Block(topic, bytes)
-    if (block.count === 0) throw new BlockError('it holds no event')
+    if (block.count === 0) throw new BlockError('it contains no event')
     return block
   }
 

@@ -38,7 +38,7 @@ export interface Frame {
 }
 
 export function encodeFrame({ type, content }: Frame): Uint8Array {
-  assert(content.length < contentBytesMax, 'a frame must hold one commit or one record')
+  assert(content.length < contentBytesMax, 'a frame must contain one commit or one record')
   const bytes = new Uint8Array(headBytes + content.length + checksumBytes)
   const view = new DataView(bytes.buffer)
   bytes[0] = frameTypes[type]

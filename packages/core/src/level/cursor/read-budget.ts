@@ -109,7 +109,7 @@ export class ReadBudget {
 
   #assertLeft(): void {
     if (this.isSpent && this.#damage !== 'passing')
-      throw new GoetheError('GOETHE_LIMIT', 'The list has reached its read limit')
+      throw new GoetheError('GOETHE_LIMIT', 'The list has reached its maximum of reads')
   }
 }
 

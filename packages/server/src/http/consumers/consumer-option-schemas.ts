@@ -12,7 +12,7 @@ const descriptions: Record<OptionParameter, string> = {
     "this name: 'customer' for customer:4",
   inheritProgress:
     'Continues from the cursors that this name has with other topics, once their workers have stopped. Default: only a consumer without a position does',
-  hold: 'By default, retention and trims keep an unfinished event until it is 14 days old, unless the topic exceeds a limit of bytes. True lifts these bounds, also for later workers. False releases the hold',
+  hold: 'By default, retention and trims keep an unfinished event until it is 14 days old, unless the topic exceeds a retention by bytes. True lifts these bounds, also for later workers. False releases the hold',
   maxInFlight: 'Events without ack or nack that the worker may have. Default: 10000',
   ackTimeoutMs: 'Time without ack, nack or extend after which others get the event. Default: 30000',
   retryDelayMs: 'Base delay of retries. Default: 1000',
@@ -33,12 +33,12 @@ const descriptions: Record<OptionParameter, string> = {
   limitEachCount: 'Deliveries of one value that may start within `limitEachPerMs`',
   limitEachPerMs: 'The window of `limitEachCount`',
   maxAttempts:
-    'Deliveries of an event before it becomes a dead letter; 9007199254740991 means no limit. Default: 100, or no limit with `orderBy`',
+    'Deliveries of an event before it becomes a dead letter; 9007199254740991 means no maximum. Default: 100, or no maximum with `orderBy`',
   deadLetter:
     "The topic for dead letters. Default: 'TOPIC/dead-letters', which needs no permission `append`",
   lastAttemptAlone: "After a crash, the worker gets no other event during an event's last attempt",
   aloneMs:
-    'Limits `lastAttemptAlone`: once a job of the worker has run for this long, only other interrupted events and ' +
+    'Bounds `lastAttemptAlone`: once a job of the worker has run for this long, only other interrupted events and ' +
     'last attempts still wait. Default: 5000',
 }
 

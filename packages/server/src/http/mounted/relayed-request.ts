@@ -99,7 +99,7 @@ export class RelayedRequest extends Readable {
 function endAfter({ cause }: Error, response: RelayedResponse): void {
   if ((cause as { status?: unknown } | undefined)?.status !== 413) return response.leave()
   const message =
-    "The body exceeds a limit of the application's framework; send less at once, or raise that limit"
+    "The body exceeds the maximum size of the application's framework; send less at once, or raise that maximum"
   const { status, headers, body } = problemOf(new GoetheError('GOETHE_EVENT_TOO_LARGE', message))
   response.leave({ status, headers, body: Buffer.from(`${body}\n`) })
 }
