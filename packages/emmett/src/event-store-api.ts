@@ -33,7 +33,7 @@ export interface GoetheEventStore extends EventStore<GoetheReadEventMetadata> {
 export type GoetheConsumerOptions = MessageConsumerOptions & {
   /**
    * By default, retention and trims keep an event that a reactor or a projector has yet to handle until it is 14 days
-   * old, unless its topic exceeds a limit of bytes. `true` lifts these bounds, and `false` releases the hold.
+   * old, unless its topic exceeds a retention by bytes. `true` lifts these bounds, and `false` releases the hold.
    */
   hold?: boolean | undefined
 }

@@ -45,7 +45,7 @@ export interface LogState {
   lockWaiters: number
   /** How long the first of them has been waiting; 0 if there is none. */
   lockWaitMs: number
-  /** The `pid` in `pg_stat_activity` of the connection that holds that lock. */
+  /** The `pid` in `pg_stat_activity` of the connection that has that lock. */
   lockHolder: number | undefined
   /** Only with the option `audit`. */
   audit?: LogAudit | undefined

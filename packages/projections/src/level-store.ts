@@ -17,7 +17,7 @@ const stateKey = 'state'
 
 /**
  * Keeps a read model in an abstract-level database, which may be that of the log. Keys are text, and
- * values are anything that JSON can hold. `apply` gets a `LevelTransaction`; queries use this object.
+ * values are anything that JSON can represent. `apply` gets a `LevelTransaction`; queries use this object.
  */
 export function levelStore(database: LevelDatabase | OlderLevelDatabase, name: string): LevelStore {
   if (typeof database?.sublevel !== 'function') {

@@ -26,7 +26,7 @@ export class LevelTransaction {
     return text === undefined ? undefined : (JSON.parse(text) as Value)
   }
 
-  /** Sets a value, which must be something that JSON can hold. */
+  /** Sets a value, which must be something that JSON can represent. */
   put(key: string, value: unknown): void {
     const text = JSON.stringify(value) as string | undefined
     if (text === undefined) {

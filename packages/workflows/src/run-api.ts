@@ -123,7 +123,7 @@ export interface StepOptions {
    * A function gets what the attempt has thrown, and returns the next delay, or no number for the default.
    */
   retryDelayMs?: number | ((error: any, attempt: number) => number | undefined) | undefined
-  /** Upper limit of that delay. Default: one hour, or `retryDelayMs` if that is longer. */
+  /** The maximum of that delay. Default: one hour, or `retryDelayMs` if that is longer. */
   retryDelayMsMax?: number | undefined
   /** After this many real milliseconds, the attempt fails with a 'TimeoutError', and its signal aborts. Default: none. */
   timeoutMs?: number | undefined

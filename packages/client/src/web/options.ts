@@ -16,7 +16,7 @@ export interface WebConnectOptions extends Pick<
   /**
    * How many reads with `follow` and consumers wait for events at the same time; if there are more,
    * they take turns. Default: 4 in browsers and in edge workers that open only six connections to a
-   * server, and otherwise no limit.
+   * server, and otherwise no maximum.
    */
   liveRequestsMax?: number | undefined
 }

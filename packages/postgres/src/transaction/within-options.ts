@@ -4,7 +4,7 @@ import { ArgumentError } from '@goethe/core/internal/basics'
 /** The options of `log.within`. */
 export interface WithinOptions {
   /**
-   * When the events get their ids. With 'atCommit', the COMMIT holds the log's lock until it is on disk.
+   * When the events get their ids. With 'atCommit', the COMMIT keeps the log's lock until it is on disk.
    * With 'afterCommit', transactions commit side by side, and live readers, consumers and the SQL views get the events
    * after `receipt()`, or within about 100 ms. Both are durable and atomic, and conditions see the events at once.
    * Default: 'atCommit'.

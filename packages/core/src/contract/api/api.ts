@@ -390,7 +390,7 @@ export interface EventLogApi extends RetryApi {
    * // You cannot undo this. With `lastId`, the topic stays if it has got another event.
    * await log.deleteTopic('scratch', { lastId })
    *
-   * @throws GOETHE_CONFLICT if a condition does not hold, and while the topic has unhandled replays of dead letters.
+   * @throws GOETHE_CONFLICT if a condition is not met, and while the topic has unhandled replays of dead letters.
    * @throws The errors of `trim`.
    * @see {@link DeleteTopicOptions}, {@link EventLogApi.trim}
    * @see `goethe/docs/2-build/retention.md#delete-a-topic`

@@ -31,8 +31,8 @@ export interface Batch<Event = LogEvent> {
 /** Options of `runBatches`. */
 export interface BatchOptions<Event = LogEvent> {
   /**
-   * Maximum number of events in a batch. It must not exceed what the worker can hold at once, such as its
-   * `maxInFlight` or the `concurrency` of its limit. Default: 100, or as many as the worker can hold.
+   * Maximum number of events in a batch. It must not exceed what the worker can take at once, such as its
+   * `maxInFlight` or the `concurrency` of its limit. Default: 100, or as many as the worker can take.
    */
   size?: number | undefined
   /**

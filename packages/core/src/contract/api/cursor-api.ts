@@ -56,7 +56,7 @@ export interface CursorReadOptions {
    * `follow`, the read also ends about a second after that time. Default: no end.
    */
   until?: TimeInput | undefined
-  /** Maximum number of events. Default: no limit. */
+  /** Maximum number of events. Default: all. */
   limit?: number | undefined
   /** Waits for new events after the stored ones. Default: false. */
   follow?: boolean | undefined
@@ -196,8 +196,8 @@ export interface CursorDescription extends CursorPosition {
    */
   lag: number
   /**
-   * True if counting stopped at a limit, so `lag`, `inFlight` and `retrying` may be higher. That requires a long
-   * backlog in more than 1,000 topics, or over 100,000 started events. `CursorApi.lag` has no limit.
+   * True if counting stopped at a maximum, so `lag`, `inFlight` and `retrying` may be higher. That requires a long
+   * backlog in more than 1,000 topics, or over 100,000 started events. `CursorApi.lag` has no maximum.
    */
   isLagPartial?: true
   /**
@@ -220,7 +220,7 @@ export interface CursorDescription extends CursorPosition {
   lost?: number
   /** When the consumer last lost an event; missing if it never has. */
   lastLostAt?: Date
-  /** Number of acknowledged events after the committed position. Its count has the limits of `lag`. */
+  /** Number of acknowledged events after the committed position. Its count has the same maximums as `lag`. */
   acknowledgedAhead: number
   /** Number of events that the log has recorded as delivered but not yet handled; missing if none. */
   inFlight?: number

@@ -8,7 +8,7 @@ export interface ReplayOptions {
   match?: EventQuery | undefined
   /** Replays only the dead letters of this consumer. Default: all consumers. */
   consumer?: string | undefined
-  /** Maximum number of dead letters. Default: no limit. */
+  /** Maximum number of dead letters. Default: all. */
   limit?: number | undefined
   /** Stops the operation with GOETHE_ABORTED. */
   signal?: AbortSignalLike | undefined

@@ -52,7 +52,7 @@ export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
   in?: ReadTopics | undefined
   /**
    * Folds only the events whose `time` is before this one, in log order. A cached state or a snapshot serves only the
-   * same `until`. `decide` refuses it, because a decision needs the current state. Default: no limit.
+   * same `until`. `decide` refuses it, because a decision needs the current state. Default: no bound.
    */
   until?: TimeInput | undefined
   /** Returns the initial state. If `evolve` mutates the state, this must return a new object each time. */

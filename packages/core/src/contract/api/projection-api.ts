@@ -68,7 +68,7 @@ export interface ProjectionDescription {
   /** Number of events that are not applied yet. */
   lag: number
   /**
-   * True if the real lag may be larger: the log limits the work of each `projections` call, and keeps only a part
+   * True if the real lag may be larger: the log bounds the work of each `projections` call, and keeps only a part
    * of a large query.
    */
   isLagPartial: boolean

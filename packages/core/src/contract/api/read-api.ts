@@ -130,17 +130,17 @@ export interface ReadOptions extends ConsistencyOptions {
   to?: TimeInput | undefined
   /**
    * Returns only events whose `time` is at or after this one, in either direction. Such a period comes in time order,
-   * with ties in log order. With `follow` or `from: { cursor }`, it comes in log order. Default: no limit.
+   * with ties in log order. With `follow` or `from: { cursor }`, it comes in log order. Default: no bound.
    */
   since?: TimeInput | undefined
-  /** Returns only events whose `time` is before this one; see `since`. It ends a read with `follow` as `to` does. Default: no limit. */
+  /** Returns only events whose `time` is before this one; see `since`. It ends a read with `follow` as `to` does. Default: no bound. */
   until?: TimeInput | undefined
   /**
    * Reads the newest events first. If `from` and `to` are times, `from` must not be the earlier one. Default: false, or
    * true with `from: { before: id }`.
    */
   reverse?: boolean | undefined
-  /** Maximum number of matching events. Default: no limit. */
+  /** Maximum number of matching events. Default: all. */
   limit?: number | undefined
   /** Waits for new events after the stored ones. It cannot be combined with `reverse`. Default: false. */
   follow?: boolean | undefined

@@ -16,7 +16,7 @@ export type VerifyStep =
     }
   | {
       type: 'problem'
-      /** The part of the store that holds the wrong entry. */
+      /** The part of the store that contains the wrong entry. */
       keyspace:
         | 'events'
         | 'commits'
@@ -42,9 +42,9 @@ export interface RedactOptions {
    * three options, and the `types` or `tags` of an item, if it is present but undefined.
    */
   match?: EventQuery
-  /** Redacts only events whose `time` is at or after this one. It takes no id. Default: no limit. */
+  /** Redacts only events whose `time` is at or after this one. It takes no id. Default: no bound. */
   since?: Exclude<TimeInput, bigint>
-  /** Redacts only events whose `time` is before this one. It takes no id. Default: no limit. */
+  /** Redacts only events whose `time` is before this one. It takes no id. Default: no bound. */
   until?: Exclude<TimeInput, bigint>
   /** The reason, which readers of the events see: at most 1,000 characters. */
   reason: string

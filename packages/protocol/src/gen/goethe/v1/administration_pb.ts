@@ -235,8 +235,8 @@ export const EventPlaceSchema: GenMessage<EventPlace> = /*@__PURE__*/
   messageDesc(file_goethe_v1_administration, 4);
 
 /**
- * What a topic keeps. At least one limit is set; the log trims the oldest events that exceed any of
- * them.
+ * What a topic keeps. At least one maximum is set; the log trims the oldest events that exceed any
+ * of them.
  *
  * @generated from message goethe.v1.Retention
  */
@@ -683,7 +683,7 @@ export const RedactEventsRequestSchema: GenMessage<RedactEventsRequest> = /*@__P
   messageDesc(file_goethe_v1_administration, 15);
 
 /**
- * Limits a redaction to the events with these times, and leaves scheduled events alone. Set at least one of the times.
+ * Restricts a redaction to the events with these times, and leaves scheduled events alone. Set at least one of the times.
  *
  * @generated from message goethe.v1.RedactPeriod
  */
@@ -857,7 +857,7 @@ export const DeleteTopicResponseSchema: GenMessage<DeleteTopicResponse> = /*@__P
   messageDesc(file_goethe_v1_administration, 22);
 
 /**
- * The call fails with GOETHE_CONFLICT if a condition does not hold.
+ * The call fails with GOETHE_CONFLICT if a condition is not met.
  *
  * @generated from message goethe.v1.DeleteTopicIfRequest
  */
@@ -976,7 +976,7 @@ export const VerifyProgressSchema: GenMessage<VerifyProgress> = /*@__PURE__*/
  */
 export type VerifyProblem = Message<"goethe.v1.VerifyProblem"> & {
   /**
-   * The part of the store that holds the wrong entry.
+   * The part of the store that contains the wrong entry.
    *
    * @generated from field: string keyspace = 1;
    */

@@ -171,7 +171,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   from?: Position | undefined;
 
   /**
-   * Unacknowledged deliveries that this worker may hold, 1 to 10,000. 0: 256.
+   * Unacknowledged deliveries that this worker may have, 1 to 10,000. 0: 256.
    *
    * @generated from field: uint32 max_in_flight = 4;
    */
@@ -186,7 +186,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   ackTimeoutMs: bigint;
 
   /**
-   * Deliveries of one event before it becomes a dead letter. 0: 100, or no limit with `order_by`.
+   * Deliveries of one event before it becomes a dead letter. 0: 100, or no maximum with `order_by`.
    *
    * @generated from field: uint64 max_attempts = 6;
    */
@@ -231,7 +231,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   retryDelayMs?: bigint | undefined;
 
   /**
-   * Upper limit of the retry delay, in milliseconds. Default: an hour for the default of 100 attempts, otherwise 60,000.
+   * The longest retry delay, in milliseconds. Default: an hour for the default of 100 attempts, otherwise 60,000.
    *
    * @generated from field: optional uint64 retry_delay_ms_max = 12;
    */
@@ -313,8 +313,8 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   limitEach?: WorkerLimitEach | undefined;
 
   /**
-   * By default, retention and trims keep an unfinished event until it is 14 days old, unless the topic exceeds a limit
-   * of bytes. True lifts these bounds, also for later workers.
+   * By default, retention and trims keep an unfinished event until it is 14 days old, unless the topic exceeds a
+   * retention by bytes. True lifts these bounds, also for later workers.
    *
    * @generated from field: bool hold = 22;
    */
@@ -329,7 +329,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   lastAttemptAlone: boolean;
 
   /**
-   * Limits `last_attempt_alone`: once a job of the worker has run for this long, only other interrupted events and
+   * Bounds `last_attempt_alone`: once a job of the worker has run for this long, only other interrupted events and
    * last attempts still wait. At most 2^53 - 1. 0: 5000.
    *
    * @generated from field: uint64 alone_ms = 24;
@@ -344,7 +344,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   usesBatches: boolean;
 
   /**
-   * Retries a failing event without a limit, whatever `max_attempts` says.
+   * Retries a failing event for ever, whatever `max_attempts` says.
    *
    * @generated from field: bool endless_attempts = 30;
    */
@@ -1137,7 +1137,7 @@ export const BacklogEventSchema: GenMessage<BacklogEvent> = /*@__PURE__*/
   messageDesc(file_goethe_v1_consume, 20);
 
 /**
- * The limit for each value that holds now.
+ * The limit for each value that applies now.
  *
  * @generated from message goethe.v1.LimitEachDescription
  */

@@ -34,7 +34,7 @@ export const file_goethe_v1_event_log: GenFile = /*@__PURE__*/
  * whole log; sequences are 1, 2, 3 … without gaps in each topic.
  *
  * A failed call has a gRPC status, and in its trailer `grpc-status-details-bin` a google.rpc.Status
- * whose details hold one goethe.v1.Error.
+ * whose details contain one goethe.v1.Error.
  *
  * @generated from service goethe.v1.EventLog
  */
@@ -392,7 +392,7 @@ export const EventLog: GenService<{
     output: typeof DeleteTopicResponseSchema;
   },
   /**
-   * Deletes a topic if conditions hold.
+   * Deletes a topic if its conditions are met.
    *
    * @generated from rpc goethe.v1.EventLog.DeleteTopicIf
    */

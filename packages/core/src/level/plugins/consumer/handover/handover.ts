@@ -17,7 +17,7 @@
  * 3. The new log waits. It delivers nothing until as many workers have returned as the cursor says, or until
  *    `workerReturnMs` has passed.
  * 4. Each worker reconnects and reports its busy keys: in the first message of its gRPC stream, or with each `take` and
- *    `busy` over HTTP. The server passes them to `attend`, and `busy-keys.ts` holds back the events with these keys.
+ *    `busy` over HTTP. The server passes them to `attend`, and `busy-keys.ts` delays the events with these keys.
  * 5. The worker learns that its deliveries are lost, so their signals abort and their acks fail. It repeats its keys every
  *    few seconds, and leaves one out when its handler has ended. The log then delivers that event again. The keys of a
  *    worker that falls silent expire.
