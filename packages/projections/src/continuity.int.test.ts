@@ -92,6 +92,16 @@ describe.each([
     expect(errors).toMatchObject(topics === '*' ? [] : [missing])
   })
 
+  test('stops if a new topic of the same name was trimmed up to its next sequence', async () => {
+    await log.append('orders', 'a')
+    await project().catchUp()
+    await log.deleteTopic('orders')
+    await log.append('orders', ['trimmed', 'b'])
+    await log.trim('orders', { before: 2 })
+    await expect(project().catchUp()).rejects.toMatchObject(missing)
+    expect(await tally.read()).toEqual(['1 a'])
+  })
+
   test('reports a topic that was deleted before it saw any of its events', async () => {
     await project().catchUp()
     await log.append('orders', 'a')

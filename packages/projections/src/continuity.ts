@@ -136,14 +136,12 @@ export class Continuity {
         expired ?? (lastId === 0n && next.length > 0 ? await history.trimmedTopic() : undefined)
       if (topic !== undefined) return { topic, isCertain: true }
     }
-    // For a whole topic, sequences prove it without a request.
+    // For a whole topic, sequences prove it, unless they have begun again after a deletion.
     const canCompareSequences =
       isOfOneTopic && match === undefined && last !== undefined && next.length > 0
-    if (
-      canCompareSequences &&
-      next.every(({ sequence }, at) => sequence === last.sequence + 1 + at)
-    )
-      return undefined
+    const isConsecutive =
+      canCompareSequences && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at)
+    if (isConsecutive && (await history.deletedAfter(lastId - 1n)) === undefined) return undefined
     const sinceId = beganWhole === true && lastId > 0n ? lastId : BigInt(since ?? 0)
     // Without a query, a hold lets no event go that is not applied, so a trim means that somebody has released it.
     // `excusesTrims` is true if the hold is older than the trims since the last check.
@@ -155,7 +153,7 @@ export class Continuity {
     if (skipTrimmed) return undefined
     if (trimmed !== undefined) return { topic: trimmed, isCertain: match === undefined }
     if (isOfOneTopic && status === 'deleted') return { topic: last!.topic, isCertain: false }
-    if (canCompareSequences) return { topic: last.topic, isCertain: true }
+    if (canCompareSequences) return { topic: last.topic, isCertain: !isConsecutive }
     // Deletions are checked last, because a deletion begins as a trim, and ends with the record that tells of it.
     const beganId = BigInt(since ?? 0)
     const deleted = await history.deletedAfter(lastId > beganId ? lastId : beganId)
