@@ -159,6 +159,33 @@ describe.each(Object.keys(logs))('a consumer on %s', (kind) => {
     expect(await database.collection('sums').findOne()).toMatchObject({ sum: 3 })
   })
 
+  test('builds no read model from a trimmed stream, unless it has no hold', async () => {
+    await store.appendToStream<Counting>('a', [counted(1), counted(2)])
+    await log.append('mails', [{ type: 'Mail' }, { type: 'Mail' }])
+    const handle = (events: GoetheReadEvent<Counted>[]) => void seen.push(events[0]!.data.count)
+    const stopAfter = ({ metadata }: GoetheReadEvent<Counted>) => metadata.streamPosition === 2n
+    const options = { projection: { canHandle: ['Counted' as const], handle }, stopAfter }
+    const withCursor = (hold?: boolean): Promise<void> => {
+      const consumer = store.consumer({ hold })
+      consumer.projector<Counted>({ ...options, startFrom: 'BEGINNING' })
+      return consumer.start()
+    }
+    const inMemory = (hold?: boolean): Promise<void> => {
+      const connectionOptions = { database: getInMemoryDatabase() }
+      const processors = [inMemoryProjector<Counted>({ ...options, connectionOptions })]
+      return store.consumer({ processors, hold }).start()
+    }
+    await log.trim('mails', { before: 2 })
+    await withCursor()
+    await log.trim('a', { before: 2 })
+    for (const build of [withCursor, inMemory]) {
+      const lacking = { code: 'GOETHE_EVENT_NOT_FOUND', details: { topic: 'a' } }
+      await expect(build()).rejects.toMatchObject(lacking)
+      await build(false)
+    }
+    expect(seen).toEqual([1, 2, 2, 2])
+  })
+
   test('lets a processor in memory go on after a trim has overtaken it in a queue', async () => {
     await log.append('mails', { type: 'Mail' })
     await store.appendToStream<Counting>('a', [counted(1)])

@@ -8,7 +8,8 @@ import {
   projector,
   reactor,
 } from '@event-driven-io/emmett'
-import type { BasicLogApi } from '@goethe/core'
+import { type BasicLogApi, GoetheError } from '@goethe/core'
+import { mayFeedReadModel, trimmedTopics } from '@goethe/core/internal/removal'
 import { CursorCheckpoints } from './cursor-checkpoints.js'
 import type {
   GoetheConsumerOptions,
@@ -16,7 +17,7 @@ import type {
   GoetheEventStore,
   GoetheHandlerContext,
 } from './event-store-api.js'
-import { type AnyProcessor, EventSubscription } from './event-subscription.js'
+import { type AnyProcessor, type EventSource, EventSubscription } from './event-subscription.js'
 import type { GoetheReadEventMetadata, ReplaceRedacted } from './recorded-event.js'
 
 export class EventConsumer implements GoetheEventConsumer {
@@ -40,10 +41,11 @@ export class EventConsumer implements GoetheEventConsumer {
     this.#hold = hold
     this.#context = { eventStore }
     this.#subscriptions = processors.map((processor) => {
-      return new EventSubscription(processor, {
-        // Such a processor does not tell its types, so nothing shows whether it needs the events of a trimmed topic.
-        read: (from) => log.read('*', { from, follow: true, skipTrimmed: true }),
-      })
+      // Such a processor does not tell its types.
+      const checkStart = this.#startCheckOf(processor, undefined)
+      const skipTrimmed = checkStart === undefined
+      const read: EventSource['read'] = (from) => log.read('*', { from, follow: true, skipTrimmed })
+      return new EventSubscription(processor, { read }, { takesAny: false, checkStart })
     })
   }
 
@@ -106,9 +108,23 @@ export class EventConsumer implements GoetheEventConsumer {
     checkpoints: CursorCheckpoints,
     types: readonly string[] | undefined,
   ): AnyProcessor {
-    // A processor that names no types gets the events of other programs too.
-    this.#subscriptions.push(new EventSubscription(processor, checkpoints, types === undefined))
+    const checkStart = this.#startCheckOf(processor, types)
+    const options = { takesAny: types === undefined, checkStart }
+    this.#subscriptions.push(new EventSubscription(processor, checkpoints, options))
     return processor
+  }
+
+  /** A projector builds a read model, so it needs all events of its streams. A reactor can begin with any event. */
+  #startCheckOf(
+    processor: AnyProcessor,
+    types: readonly string[] | undefined,
+  ): (() => Promise<void>) | undefined {
+    if (processor.type !== 'projector' || this.#hold === false) return undefined
+    return async () => {
+      for await (const topic of trimmedTopics(this.#log, ''))
+        if (await mayFeedReadModel(this.#log, topic, types && { types }))
+          throw trimmedError(processor, topic)
+    }
   }
 
   async #run(): Promise<void> {
@@ -129,4 +145,13 @@ export class EventConsumer implements GoetheEventConsumer {
   async #stopAll(): Promise<void> {
     await Promise.all(this.#subscriptions.map((subscription) => subscription.stop()))
   }
+}
+
+function trimmedError({ id }: AnyProcessor, topic: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `Projector '${id}' begins at the start of the log, and would lack the events that retention or a trim has removed ` +
+      `from topic '${topic}'. If it does not need them, give it its own consumer with { hold: false }`,
+    { details: { topic } },
+  )
 }

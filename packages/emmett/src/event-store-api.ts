@@ -34,6 +34,7 @@ export type GoetheConsumerOptions = MessageConsumerOptions & {
   /**
    * By default, retention and trims keep an event that a reactor or a projector has yet to handle until it is 14 days
    * old, unless its topic exceeds a retention by bytes. `true` lifts these bounds, and `false` releases the hold.
+   * With `false`, processors also go on without the events that a trim has removed.
    */
   hold?: boolean | undefined
 }

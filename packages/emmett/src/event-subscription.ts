@@ -16,17 +16,25 @@ export interface EventSource {
   takeBack?(): void
 }
 
+interface SubscriptionOptions {
+  /** True if the processor names no types, and so gets the events of other programs too. */
+  readonly takesAny: boolean
+  /** Runs before a read from the start of the log, and may reject it. */
+  readonly checkStart: (() => Promise<void>) | undefined
+}
+
 /** Passes the events of a source to a processor. */
 export class EventSubscription {
   readonly processor: AnyProcessor
   readonly #source: EventSource
   readonly #takesAny: boolean
+  readonly #checkStart: SubscriptionOptions['checkStart']
   #reader: EventReader | undefined
   #isStopped = false
 
-  /** `takesAny` is true if the processor names no types, and so gets the events of other programs too. */
-  constructor(processor: AnyProcessor, source: EventSource, takesAny = false) {
-    this.#takesAny = takesAny
+  constructor(processor: AnyProcessor, source: EventSource, options: SubscriptionOptions) {
+    this.#takesAny = options.takesAny
+    this.#checkStart = options.checkStart
     this.processor = processor
     this.#source = source
   }
@@ -36,6 +44,7 @@ export class EventSubscription {
     this.#isStopped = false
     const from = positionOf(await this.processor.start(context))
     try {
+      if (from === 'start') await this.#checkStart?.()
       if (this.#isStopped) return
       this.#reader = this.#source.read(from)
       for await (const events of this.#reader.batches()) {

@@ -36,7 +36,7 @@ export {
   trimResultOf,
   withOldestLeft,
 } from '../contract/removal/trim-by-time.js'
-export { isJournal, trimmedTopics } from '../contract/removal/trimmed-topics.js'
+export { isJournal, mayFeedReadModel, trimmedTopics } from '../contract/removal/trimmed-topics.js'
 export {
   type HoldingLog,
   excuseHold,
