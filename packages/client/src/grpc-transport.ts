@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import type {
   AbortSignalLike,
+  BasicLogApi,
   Clock,
   ConsumerOptions,
   DisposableReader,
@@ -31,6 +32,7 @@ import { ReleaseCheck } from './release-check.js'
 import { RemoteReader } from './remote-reader.js'
 import type { TimeStarts } from './time-starts.js'
 import type { Operations, Transport } from './transport.js'
+import { UnwatchedTrims } from './unwatched-trims.js'
 
 export class GrpcTransport implements Transport<RemoteConsumer> {
   readonly calls: CallsInFlight = new CallsInFlight()
@@ -95,6 +97,7 @@ export class GrpcTransport implements Transport<RemoteConsumer> {
     topics: ReadTopics,
     options: ReadOptions,
     starts: TimeStarts,
+    log: BasicLogApi,
   ): DisposableReader<Event> {
     const checked = checkRead(topics, options, this.clock)
     const {
@@ -125,7 +128,7 @@ export class GrpcTransport implements Transport<RemoteConsumer> {
         consistency,
         signal,
         period,
-        refusesGaps: bounds.refusesGaps,
+        trims: bounds.refusesGaps ? new UnwatchedTrims(log, checked) : undefined,
         deadLetters: deadLetters ? { release: this.release } : undefined,
       }
       return new ReadSource(this.#connection, request)

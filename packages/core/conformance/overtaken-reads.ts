@@ -47,7 +47,24 @@ export function overtakenReadTests({ group, test }: Suite): void {
       }
     })
 
-    // Over HTTP, nothing tells of such a trim between two pages.
+    test(
+      'counts in a topic of which a loop has had only the first event',
+      long,
+      async ({ log }) => {
+        await log.append('shop/jobs', 'first')
+        await addOrders(log)
+        await log.append('shop/jobs', 'second')
+        await log.append('shop/orders', 'one more')
+        const loops = await beginEach(selections.map((topics) => log.read(topics)))
+        await emptyJobs(log)
+        for (const loop of loops) {
+          const count = await countEvents(loop, 'shop/').catch(unlessMissed)
+          assert(count === undefined || count === orderCount + 3, `A loop has ${count} events`)
+        }
+      },
+    )
+
+    // Between two pages over HTTP, such a trim has the same result as one before the read.
     const inProcess = { needs: ['inProcess'], ...long } as const
     test('counts in a topic that a loop has not reached', inProcess, async ({ log }) => {
       await addOrders(log)

@@ -11,19 +11,21 @@ import type {
   Receipt,
 } from '@goethe/core'
 import type { AppendPart } from '@goethe/core/internal/append'
+import type { CheckedPosition } from '@goethe/core/internal/arguments'
 import type { CheckedCursor, CursorTransport } from '@goethe/core/internal/cursor'
-import { checkRead, exactPeriod, lostTopic } from '@goethe/core/internal/read'
+import { checkRead, exactPeriod } from '@goethe/core/internal/read'
 import { CallsInFlight } from '../calls-in-flight.js'
 import type { AppendGate } from '../connection/append-gate.js'
 import { ReleaseCheck } from '../release-check.js'
 import type { TimeStarts } from '../time-starts.js'
 import type { Operations, Transport } from '../transport.js'
+import { UnwatchedTrims } from '../unwatched-trims.js'
 import { AppendSender } from './append/append-sender.js'
 import { WebConsumer } from './consume/web-consumer.js'
 import { httpCursor } from './http-cursor.js'
 import { httpOperations } from './http-operations.js'
 import { EventPages } from './read/event-pages.js'
-import { WebReader, withoutGaps } from './read/event-reader.js'
+import { type EventSource, WebReader, withoutGaps } from './read/event-reader.js'
 import { LiveEvents } from './read/live-events.js'
 import type { Requests } from './requests.js'
 
@@ -76,24 +78,24 @@ export class HttpTransport implements Transport<WebConsumer> {
     starts: TimeStarts,
     log: BasicLogApi,
   ): DisposableReader<Event> {
-    const { bounds, follow, ...checked } = checkRead(topics, options, this.clock)
-    const { match, to, limit, refusesGaps } = bounds
+    const checked = checkRead(topics, options, this.clock)
+    const { selector, from, consistency, bounds, follow } = checked
+    const { match, to, limit, refusesGaps, signal } = bounds
     const period = exactPeriod(options, this.clock)
-    const request = { ...checked, match, to, period, limit, refusesGaps, signal: options.signal }
-    const { selector, from, consistency, signal } = request
+    const openFrom = (start: CheckedPosition): EventSource => {
+      const trims = refusesGaps ? new UnwatchedTrims(log, checked) : undefined
+      const request = { ...checked, from: start, match, to, period, limit, trims, signal }
+      const source = new (follow ? LiveEvents : EventPages)(this.#requests, request)
+      return refusesGaps ? withoutGaps(source) : source
+    }
     // Only a live read keeps a time as its start. That becomes an id, so that a reconnect finds the same position.
     const time = from.type === 'id' ? from.time : undefined
-    const open =
+    const open = async (): Promise<EventSource> =>
       time === undefined
-        ? () => new (follow ? LiveEvents : EventPages)(this.#requests, request)
-        : async () => {
-            const id = await starts.idOf(selector, time, { consistency, signal })
-            return new LiveEvents(this.#requests, { ...request, from: { type: 'id', id } })
-          }
-    const openChecked = async () =>
-      withoutGaps(await open(), (trimmedAfter) => lostTopic(log, topics, { trimmedAfter }))
-    // With `refusesGaps`, the read rejects if a trim overtakes it. The last argument lets `toArray` begin again then.
-    return new WebReader<Event>(refusesGaps ? openChecked : open, signal, !follow)
+        ? openFrom(from)
+        : openFrom({ type: 'id', id: await starts.idOf(selector, time, { consistency, signal }) })
+    // The last argument lets `toArray` begin again if a trim overtakes it.
+    return new WebReader<Event>(open, signal, !follow)
   }
 
   cursor(cursor: CheckedCursor): CursorTransport {

@@ -50,3 +50,4 @@ export {
   wholeTopicList,
 } from '../contract/read/whole-lists.js'
 export { withHeartbeats } from '../contract/read/with-heartbeats.js'
+export { followedTopicsMax } from '../contract/tuning.js'

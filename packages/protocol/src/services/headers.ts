@@ -17,6 +17,12 @@ export const streamsHeader = 'goethe-streams-max'
 export const endingReadsHeader = 'goethe-ending-reads'
 
 /**
+ * In the answer of a Read with `follow` and `refuse_gaps`: the log's last id when the read began. After a reconnect, the
+ * client knows from it that a trim of a later event has overtaken the read.
+ */
+export const lastIdHeader = 'goethe-last-id'
+
+/**
  * In the request of Consume, or of Read with `follow`: the caller wants heartbeats, which are empty messages. In the
  * answer: their interval in milliseconds. Pings of HTTP/2 cannot replace them, because a gateway answers those itself.
  */

@@ -14,6 +14,7 @@ import {
   endingReadsHeader,
   eventToMessage,
   isPeriodRequest,
+  lastIdHeader,
   messages,
   notEmpty,
   queryFromMessage,
@@ -25,7 +26,7 @@ import { incoming } from './incoming.js'
 import { asBlocks } from './read-blocks.js'
 import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
-import { followsFromMovingStart, idBeforeFollower } from '../store/follower-start.js'
+import { endAtStart, followsFromMovingStart, idBeforeFollower } from '../store/follower-start.js'
 import { type Continuity, continuityOf } from '../store/read-continuity.js'
 import type { BlockReader } from '../store/served-log.js'
 
@@ -116,6 +117,7 @@ async function answerRead(
     await log.confirm()
   const continuity = continuityOf(log, context, { topics, options, point })
   if (continuity !== undefined) await continuity.check()
+  const lastId = await endAtStart(log, context, options)
   // The client can continue from this id if it has to ask again.
   const beganAfter = needsEnd
     ? await idBeforeFollower(log, context.clock, topics, options)
@@ -128,6 +130,7 @@ async function answerRead(
   const endTail = follow ? admitTail(context, topics) : undefined
   const headers = streamHeaders(context)
   headers.set(endingReadsHeader, '1')
+  if (lastId !== undefined) headers.set(lastIdHeader, String(lastId))
   const stopWatch = continuity?.watch(fail)
   try {
     await send(call, stream, { request, reader, beganAfter, continuity, headers })

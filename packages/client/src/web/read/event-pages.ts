@@ -21,8 +21,6 @@ interface Page {
 export class EventPages implements EventSource {
   /** The point in the log's history that the last page named. The next server checks that it has that history. */
   point: string | undefined
-  /** Set if a page ended at this id and announced more events, but the next page was empty. A trim may be the cause. */
-  cutAfter: bigint | undefined
   /** True if the server has found after the last page that the request's cursor has missed nothing. */
   isChecked = false
   readonly #requests: Requests
@@ -32,7 +30,6 @@ export class EventPages implements EventSource {
   /** Many loops end early, so the first page is small. */
   #pageEvents = 100
   #isOver = false
-  #lastId: bigint | undefined
 
   constructor(requests: Requests, request: ReadRequest) {
     this.#requests = requests
@@ -43,7 +40,7 @@ export class EventPages implements EventSource {
 
   async next(): Promise<LogEvent[] | undefined> {
     if (this.#left === 0) return undefined
-    const { signal } = this.#request
+    const { signal, trims } = this.#request
     // Also after the last page: the program may have closed the log while it handled that.
     this.#requests.throwIfClosedOrAborted(signal)
     if (this.#isOver) return undefined
@@ -51,16 +48,18 @@ export class EventPages implements EventSource {
     this.#pageEvents *= 10
     const query = { ...this.#query, limit }
     const request = { path: '/events', query }
+    trims?.noteRequest()
     const { events, next, point, isChecked } = await this.#requests.call<Page>(request, signal)
+    await trims?.check(events, true)
     this.#query = { ...query, from: next, point }
     this.point = point ?? this.point
     this.isChecked = isChecked === true
     this.#left -= events.length
     this.#isOver = next === undefined
     const page = events.map(eventOfJson)
-    if (page.length === 0) this.cutAfter = this.#lastId
-    this.#lastId = page.at(-1)?.id
-    return page.length === 0 ? undefined : page
+    if (page.length === 0) return undefined
+    trims?.notePosition(page.at(-1)!.id)
+    return page
   }
 
   close(): void {

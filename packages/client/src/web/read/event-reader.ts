@@ -1,36 +1,23 @@
 /** Iterates over events that come from a server in batches. */
 import type { AbortSignalLike, DisposableReader, LogEvent } from '@goethe/core'
 import { abortedError } from '@goethe/core/internal/basics'
-import {
-  EventIterator,
-  SequenceGaps,
-  readsAgainAfter,
-  missedByRead,
-} from '@goethe/core/internal/read'
+import { EventIterator, SequenceGaps, readsAgainAfter } from '@goethe/core/internal/read'
 
 /** The events of one iteration. */
 export interface EventSource {
   /** Returns at least one event, or undefined at the end. */
   next(): Promise<LogEvent[] | undefined>
-  /** Set if a page ended at this id and announced more events, but they were gone. */
-  readonly cutAfter?: bigint | undefined
   /** Ends the connection, if there is one. */
   close(): void
 }
 
-/** Makes a source reject if a trim has overtaken it between two requests. */
-export function withoutGaps(
-  source: EventSource,
-  findLostTopic: (after: bigint) => Promise<string | undefined>,
-): EventSource {
+/** Makes a source reject if the sequences of a topic have a gap. */
+export function withoutGaps(source: EventSource): EventSource {
   const gaps = new SequenceGaps()
   return {
     async next() {
       const events = await source.next()
-      if (events !== undefined) return gaps.check(events)
-      const topic = source.cutAfter === undefined ? undefined : await findLostTopic(source.cutAfter)
-      if (topic !== undefined) throw missedByRead(topic)
-      return undefined
+      return events && gaps.check(events)
     },
     close: () => source.close(),
   }

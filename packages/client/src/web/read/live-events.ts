@@ -100,7 +100,8 @@ export class LiveEvents implements EventSource {
   }
 
   async #open(deadline: number): Promise<Stream> {
-    const { signal, limit } = this.#request
+    const { signal, limit, trims } = this.#request
+    trims?.noteRequest()
     const query = {
       ...readQuery(this.#request),
       follow: true,
@@ -131,10 +132,13 @@ export class LiveEvents implements EventSource {
       this.#problem = undefined
       throw problem
     }
+    const { trims } = this.#request
     const bytes = await this.#read(stream)
     if (bytes === undefined) {
-      if (this.#request.to !== undefined && !this.#stops) return undefined
-      throw stream.exchange.failure('the stream ended')
+      if (this.#request.to === undefined || this.#stops)
+        throw stream.exchange.failure('the stream ended')
+      await trims?.check([], true)
+      return undefined
     }
     this.#failures = 0
     stream.turn.moved()
@@ -146,8 +150,10 @@ export class LiveEvents implements EventSource {
       } else if (data === undefined) this.#note(block)
       else events.push(eventOfJson(JSON.parse(data) as EventJson))
     }
+    await trims?.check(events, false)
     const last = events.at(-1)
     if (last !== undefined) {
+      trims?.notePosition(last.id)
       const limit = this.#request.limit - events.length
       this.#request = { ...restAfter(this.#request, last.id), limit }
     }
@@ -156,8 +162,12 @@ export class LiveEvents implements EventSource {
 
   /** Notes what a block without an event says. */
   #note(block: ReadonlyMap<string, string>): void {
-    const id = block.get('id')
-    if (id !== undefined) this.#request = restAfter(this.#request, BigInt(id))
+    const [id, endId] = [block.get('id'), block.get('end')]
+    if (id !== undefined) {
+      this.#request = restAfter(this.#request, BigInt(id))
+      this.#request.trims?.notePosition(BigInt(id))
+    }
+    if (endId !== undefined) this.#request.trims?.noteEnd(BigInt(endId))
     this.point = block.get('point') ?? this.point
     this.#heartbeatMs = Number(block.get('heartbeat') ?? this.#heartbeatMs)
     // A comment line of server-sent events is a field without a name.

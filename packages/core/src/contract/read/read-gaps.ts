@@ -3,8 +3,9 @@
  *
  * - The engine notes which ids such trims remove (`trimmed-spans.ts`). The read returns the events before the first of
  *   them, and rejects only if it must go on. So a trim beyond its `to`, its `limit` or its end does not count.
- * - The reader compares the sequences of each topic, which have no gaps. That also covers the time between two requests
- *   of a client, and a server or a schema of release 0.14.
+ * - The reader compares the sequences of each topic, which have no gaps. That also covers a server or a schema of
+ *   release 0.14.
+ * - A client asks for the trims that have come between two of its requests (`unwatched-trims.ts` in its package).
  *
  * Without `follow`, `toArray` counts only the topics of which it has events, and then reads again. Other topics look
  * as if the trim had come first. Otherwise it would never end beside a queue that is trimmed steadily.

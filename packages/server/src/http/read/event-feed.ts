@@ -19,6 +19,8 @@ interface FeedOptions {
   heartbeatMs: number | undefined
   /** The id after which the feed begins, if it is known. Clients that reconnect continue there. */
   beginsAfter?: bigint | undefined
+  /** The log's last id when the feed begins. The web client needs it to look for trims after a reconnect. */
+  lastId?: bigint | undefined
   /**
    * The id that the feed sends if it is complete without any event. A browser reconnects with it, and then gets status
    * 204.
@@ -113,13 +115,14 @@ function problemText(error: unknown, format: FeedOptions['format']): string {
 /**
  * Returns the first block. It has no event, but an id if one is known. A browser that loses its
  * connection before the first event sends this id as `Last-Event-ID`, and so misses no event.
- * Browsers skip the field `heartbeat`; other clients learn from it after which silence the
- * connection is lost.
+ * Browsers skip the fields `heartbeat` and `end`. Other clients learn from `heartbeat` after which
+ * silence the connection is lost.
  */
-function headText({ beginsAfter, heartbeatMs, idSuffix = '' }: FeedOptions): string {
+function headText({ beginsAfter, lastId, heartbeatMs, idSuffix = '' }: FeedOptions): string {
   const heartbeat = heartbeatMs === undefined ? '' : `heartbeat: ${heartbeatMs}\n`
   const id = beginsAfter === undefined ? '' : `id: ${beginsAfter}${idSuffix}\n`
-  return `retry: ${retryMs}\n${heartbeat}${id}\n`
+  const end = lastId === undefined ? '' : `end: ${lastId}\n`
+  return `retry: ${retryMs}\n${heartbeat}${end}${id}\n`
 }
 
 function sseText(event: LogEvent, { payload, isInTimeOrder, idSuffix = '' }: FeedOptions): string {

@@ -12,7 +12,7 @@ import { abortedError } from '@goethe/core/internal/basics'
 import { logOrderKey } from '@goethe/core/internal/read'
 import { isPeriod } from '@goethe/core/internal/time'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { followsFromMovingStart, idBeforeFollower } from '../../store/follower-start.js'
+import { endAtStart, followsFromMovingStart, idBeforeFollower } from '../../store/follower-start.js'
 import { continuityOf } from '../../store/read-continuity.js'
 import type { ServerContext } from '../../server-context.js'
 import { noteFailedStream } from '../call/answer-errors.js'
@@ -169,6 +169,7 @@ async function read(
   await checkLowStart(log, topics, range.from)
   // The framework would read the whole feed, only to discard it.
   if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
+  const lastId = await endAtStart(log, context, options)
   let beginsAfter: bigint | undefined
   // Such a start depends on where the log ends now. The stream gets a fixed id, so that a reconnect loses nothing.
   if (followsFromMovingStart(options)) {
@@ -188,6 +189,7 @@ async function read(
   const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,
+    lastId,
     idSuffix,
     closingId: format === 'sse' ? closingId(log, options, range, context.clock.now()) : undefined,
     isInTimeOrder: isPeriod(options) && options[logOrderKey] !== true,

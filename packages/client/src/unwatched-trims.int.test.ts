@@ -1,0 +1,94 @@
+/** A trim comes while a live read has no connection, so that no server sees it overtake the read. */
+import type { BasicLogApi, EventLog, LogEvent, ReadOptions, ReadTopics } from '@goethe/core'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { TcpProxy } from '../tests-support/tcp-proxy.js'
+import { TestServer, memoryLog } from '../tests-support/test-server.js'
+import { WebServer } from '../tests-support/web-server.js'
+import { connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
+
+const ways = {
+  async gRPC(log: EventLog) {
+    const server = await TestServer.start(log)
+    const proxy = await TcpProxy.start(server.address)
+    return { server, proxy, client: connect(proxy.address) }
+  },
+  async HTTP(log: EventLog) {
+    const server = await WebServer.start(log)
+    const proxy = await TcpProxy.start(server.url)
+    return { server, proxy, client: connectWeb(`http://127.0.0.1:${proxy.port}`) }
+  },
+}
+
+const selections: ReadTopics[] = [['shop/orders', 'shop/invoices'], { prefix: 'shop/' }, '*']
+
+const missed = (topic: string) => ({ code: 'GOETHE_EVENT_NOT_FOUND', details: { topic } })
+
+describe.each(Object.keys(ways) as (keyof typeof ways)[])('a follower over %s', (way) => {
+  async function setUp() {
+    const log = await memoryLog()
+    const { server, proxy, client } = await ways[way](log)
+    onTestFinished(async () => {
+      await client.close()
+      await proxy.stop()
+      await server.stop(0)
+      await log.close()
+    })
+    const offline = async (change: () => Promise<unknown>): Promise<void> => {
+      proxy.refuse()
+      proxy.cut()
+      await change()
+      proxy.heal()
+    }
+    const follow = (topics: ReadTopics, options?: ReadOptions) => {
+      const events = (client as BasicLogApi).read(topics, { ...options, follow: true })
+      const iterator = events[Symbol.asyncIterator]()
+      return async () => ((await iterator.next()).value as LogEvent).text()
+    }
+    const empty = (topic: string) => log.trim(topic, { before: 'end' })
+    return { log, client, offline, follow, empty }
+  }
+
+  test('rejects if a topic of which it has had no event loses a new one', async () => {
+    const { log, offline, follow, empty } = await setUp()
+    await log.append('shop/orders', 'first')
+    const followers = selections.map((topics) => follow(topics))
+    for (const next of followers) expect(await next()).toBe('first')
+    await offline(async () => {
+      await log.append('shop/invoices', 'lost')
+      await log.append('shop/orders', 'second')
+      await empty('shop/invoices')
+    })
+    for (const next of followers)
+      await expect(next()).rejects.toMatchObject(missed('shop/invoices'))
+  })
+
+  test('rejects if its one topic loses the first event after its start', async () => {
+    const { log, client, offline, follow, empty } = await setUp()
+    const next = follow('shop/orders', { from: 'end' })()
+    // An append of this client waits until the read knows its start.
+    await client.append('other', 'event')
+    await offline(async () => {
+      await log.append('shop/orders', 'lost')
+      await empty('shop/orders')
+      await log.append('shop/orders', 'second')
+    })
+    await expect(next).rejects.toMatchObject(missed('shop/orders'))
+  })
+
+  test('goes on after trims of what it has had, of other topics, and before it began', async () => {
+    const { log, offline, follow, empty } = await setUp()
+    await log.append('shop/orders', 'first')
+    await log.append('shop/invoices', 'gone before')
+    await empty('shop/invoices')
+    const followers = selections.slice(0, 2).map((topics) => follow(topics))
+    const skipping = follow('*', { skipTrimmed: true })
+    for (const next of [...followers, skipping]) expect(await next()).toBe('first')
+    await offline(async () => {
+      await log.append('shopping', 'not wanted')
+      await Promise.all([empty('shop/orders'), empty('shopping')])
+      await log.append('shop/orders', 'second')
+    })
+    for (const next of [...followers, skipping]) expect(await next()).toBe('second')
+  })
+})
