@@ -7,8 +7,10 @@ import type { BlockLabels } from './label-records.js'
 export class RecentLabels {
   #hashes = new Uint32Array(1024)
   #count = 0
-  /** The blocks in their order; the labels of each begin at `from`. */
-  #blocks: { id: bigint; from: number }[] = []
+  /** The block of each label. */
+  readonly #ids: bigint[] = []
+  /** The blocks in their order. */
+  readonly #blocks: bigint[] = []
   /** A linked list for each label: its last index in `#hashes`, and in `#before` the previous one for each index. */
   readonly #last = new Map<number, number>()
   #before = new Int32Array(0)
@@ -25,7 +27,7 @@ export class RecentLabels {
   }
 
   get lastId(): bigint | undefined {
-    return this.#blocks.at(-1)?.id
+    return this.#blocks.at(-1)
   }
 
   /** Adds a block, which comes after all others. */
@@ -37,42 +39,36 @@ export class RecentLabels {
       this.#hashes = larger
     }
     this.#hashes.set(hashes, this.#count)
-    this.#blocks.push({ id, from: this.#count })
+    this.#blocks.push(id)
+    while (this.#ids.length < count) this.#ids.push(id)
     this.#count = count
   }
 
-  /** The blocks with a label, in their order. */
-  find(hash: number): bigint[] {
+  /** The blocks with a label that end between two ids, in their order. */
+  find(hash: number, after: bigint, before: bigint): bigint[] {
     this.#index()
     const ids: bigint[] = []
     for (let at = this.#last.get(hash | 0) ?? -1; at >= 0; at = this.#before[at]!) {
-      ids.push(this.#blocks[this.#blockAt(at)]!.id)
+      const id = this.#ids[at]!
+      if (id <= after) break
+      if (id < before) ids.push(id)
     }
     return ids.reverse()
   }
 
   /** All labels, and the block of each. */
   all(): { hashes: Uint32Array; ids: BigUint64Array } {
-    const ids = new BigUint64Array(this.#count)
-    for (let index = this.#blocks.length - 1, end = this.#count; index >= 0; index--) {
-      const { id, from } = this.#blocks[index]!
-      // A call of `fill` takes as long as many single writes.
-      if (end - from > 8) ids.fill(id, from, end)
-      else for (let at = from; at < end; at++) ids[at] = id
-      end = from
-    }
-    return { hashes: this.#hashes.slice(0, this.#count), ids }
+    return { hashes: this.#hashes.slice(0, this.#count), ids: new BigUint64Array(this.#ids) }
   }
 
   /** Drops the blocks up to an id, because a section covers them now. */
   dropTo(lastId: bigint): void {
-    const kept = this.#blocks.findIndex(({ id }) => id > lastId)
-    const from = kept === -1 ? this.#count : this.#blocks[kept]!.from
+    const drop = (ids: bigint[]) => ids.splice(0, ids.findLastIndex((id) => id <= lastId) + 1)
+    const from = drop(this.#ids).length
+    drop(this.#blocks)
     // Keeps the memory, which the next commits need again.
     this.#hashes.copyWithin(0, from, this.#count)
     this.#count -= from
-    this.#blocks = kept === -1 ? [] : this.#blocks.slice(kept)
-    for (const block of this.#blocks) block.from -= from
     this.#last.clear()
     this.#indexed = 0
   }
@@ -91,17 +87,5 @@ export class RecentLabels {
       this.#last.set(hash, at)
     }
     this.#indexed = this.#count
-  }
-
-  /** The last block that begins at or before a label. */
-  #blockAt(label: number): number {
-    let low = 0
-    let high = this.#blocks.length - 1
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2)
-      if (this.#blocks[middle]!.from <= label) low = middle
-      else high = middle - 1
-    }
-    return low
   }
 }
