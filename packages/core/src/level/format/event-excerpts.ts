@@ -111,13 +111,13 @@ export class EventWalk {
     return this.#withText(this.#tags[number]!, use)
   }
 
-  /** Writes the excerpt of the current event, which must have a tag. Returns its end, or 0 if there is no room. */
+  /** Writes the excerpt of the current event, which must have a type or a tag. Returns its end, or 0 if there is no room. */
   write(id: bigint, checksum: number, target: Uint8Array, begin: number): number {
     const bytes = this.#bytes
     const { tagCount } = this
     const hasMetadata = this.#metadata > 0 && bytes[this.#metadata + 1] !== 0
     // The numbers of the tags follow a tag byte, a length and their count. The number of the type takes 3 bytes too.
-    let size = 3 + tagCount
+    let size = tagCount > 0 ? 3 + tagCount : 0
     if (this.#type > 0) size += this.#sizeOf(this.#type) + 3
     for (let tag = 0; tag < tagCount; tag++) size += this.#sizeOf(this.#tags[tag]!)
     if (hasMetadata) size += this.#sizeOf(this.#metadata)
@@ -145,10 +145,12 @@ export class EventWalk {
       target[at++] = 1
       target[at++] = 1
     }
-    target[at++] = tagsOfTag
-    target[at++] = 1 + tagCount
-    target[at++] = tagCount
-    for (let tag = 0; tag < tagCount; tag++) target[at++] = tag
+    if (tagCount > 0) {
+      target[at++] = tagsOfTag
+      target[at++] = 1 + tagCount
+      target[at++] = tagCount
+      for (let tag = 0; tag < tagCount; tag++) target[at++] = tag
+    }
     if (hasMetadata) this.#copy(this.#metadata, target, at)
     return this.#copy(this.#payload, target, payloadAt)
   }

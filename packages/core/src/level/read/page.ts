@@ -1,14 +1,14 @@
 /**
- * Collects the events of one page, which is a read with a small limit or an end, synchronously and in the order of the
- * read. It gives up if the page gets so long that a scan is faster. After a method has returned false, the page is of
- * no use.
+ * Collects the events of one page without a query, synchronously and in the order of the read. A page is a read with a
+ * small limit or an end. It gives up if the page gets so long that a scan is faster. After a method has returned false,
+ * the page is of no use.
  *
  * It merges its topics by their ids. A `TopicWalk` finds the blocks of one topic without waiting.
  */
 import { Block } from '../../contract/format/block.js'
 import { BlockRange } from '../../contract/format/block-range.js'
 import { loneBlockBytes } from '../state/topic-state.js'
-import { pageBytesMax, shortReadBlocksMax, smallStepBytes } from './tuning.js'
+import { pageBytesMax, shortReadBlocksMax } from './tuning.js'
 import type { DirectRead } from './direct-scan.js'
 import type { TopicWalk } from './topic-walk.js'
 
@@ -89,12 +89,12 @@ export class Page {
    * the topics that are being merged. Returns false if a scan would be better than this page.
    */
   #take(input: MergeInput, inputs: number, end: bigint | undefined): boolean {
-    const { reverse, match, limit = Infinity } = this.read
+    const { reverse } = this.read
     const { walk, next } = input
     const needed = Math.min(Math.ceil(this.left / inputs), input.left)
     // If each of these events lies in a block of its own, they may already be too large for a page.
     if (needed > 1 && needed * loneBlockBytes(walk.state) > pageBytesMax) return false
-    const countMax = Math.min(match === undefined ? this.left : Infinity, input.left)
+    const countMax = Math.min(this.left, input.left)
     let { block } = input
     if (block === undefined || next < block.firstSequence || next > block.lastSequence) {
       const found = walk.blockWith(next, needed, reverse)
@@ -104,34 +104,30 @@ export class Page {
     }
     const index = next - block.firstSequence
     const cut = end === undefined ? (reverse ? 0 : block.count) : block.indexOf(end)
-    const passed = reverse
+    const range = reverse
       ? new BlockRange(block, Math.max(index + 1 - countMax, cut), index + 1)
       : new BlockRange(block, index, Math.min(index + countMax, cut))
     // Only in a damaged log can two topics have the same id.
-    if (passed.count <= 0) return false
-    let range = match === undefined ? passed : passed.matching(match)
-    if (range.count > this.left) range = reverse ? range.last(this.left) : range.first(this.left)
-    if (range.count > 0) this.ranges.push(range)
+    if (range.count <= 0) return false
+    this.ranges.push(range)
     this.left -= range.count
     input.id = undefined
-    input.next += reverse ? -passed.count : passed.count
-    input.left -= passed.count
+    input.next += reverse ? -range.count : range.count
+    input.left -= range.count
     const hasRead = walk.reads > 0
     this.#reads += walk.reads
     walk.reads = 0
     if (this.left === 0 || (inputs === 1 && input.left === 0)) return true
     // `blocks` estimates how many more this topic needs. The page stays in memory as a whole, and a scan reads many
     // blocks faster.
-    const blocks = Math.max(needed - passed.count, 0) / block.count
+    const blocks = Math.max(needed - range.count, 0) / block.count
     if (this.#bytes + blocks * block.bytes.length > pageBytesMax) return false
-    if (hasRead && this.#reads + blocks * inputs > this.#readsMax) return false
-    // The bytes for each match so far, times the limit, predict the bytes of the whole page. If that is more than a
-    // small step of a scan, the matches are rare, and the label index finds them faster.
-    return match === undefined || this.#bytes * limit <= smallStepBytes * (limit - this.left + 1)
+    return !hasRead || this.#reads + blocks * inputs <= this.#readsMax
   }
 }
 
-function inputOf(
+/** Where a read of one topic begins, and how many events lie before its end. */
+export function inputOf(
   walk: TopicWalk,
   from: bigint | number,
   to: bigint | undefined,

@@ -5,7 +5,7 @@
  * twice as much as the cheaper of the two ways. All costs are estimates, in bytes to read.
  */
 import type { TopicState } from '../state/topic-state.js'
-import { scannedTopicBytes } from './tuning.js'
+import { scannedEventsMax, scannedTopicBytes } from './tuning.js'
 import type { BlockScan } from './topic-scan.js'
 
 /** What a scan pays for an event beyond its payload. */
@@ -57,6 +57,11 @@ export class SearchCost {
     const scanBytes = states.reduce((sum, state) => sum + costOfScan(state), 0)
     return scanBytes <= wastedBytes ? this.#topics.scan(states, id) : undefined
   }
+}
+
+/** True if the topic is so small that reading all of it is faster than searching for many of its events. */
+export function isSmall({ lastSequence, trimmed }: TopicState): boolean {
+  return lastSequence - trimmed.sequence <= scannedEventsMax
 }
 
 function costOfScan({ lastSequence, bytes, trimmed }: TopicState): number {

@@ -13,6 +13,7 @@ import type { TopicState } from '../state/topic-state.js'
 import type { IndexedBlock } from '../store/event-index.js'
 import { readBlock } from '../store/indexed-reads.js'
 import type { Store } from '../store/store.js'
+import type { BlockBuffer } from './block-buffer.js'
 import type { BlockCache } from './block-cache.js'
 import { firstKeptId } from '../state/first-kept-id.js'
 
@@ -28,16 +29,19 @@ export class TopicWalk {
   reads = 0
   readonly #store: Store
   readonly #cache: BlockCache
+  readonly #buffer: BlockBuffer | undefined
   /** The last two blocks and slices. A call goes back and forth between both ends of a period, or two neighbours. */
   #near: Stored | undefined
   #earlier: Stored | undefined
   #slice: Block | undefined
   #earlierSlice: Block | undefined
 
-  constructor(store: Store, cache: BlockCache, state: TopicState) {
+  /** With a buffer, a block that the walk returns may be valid only until its next call. */
+  constructor(store: Store, cache: BlockCache, state: TopicState, buffer?: BlockBuffer) {
     this.state = state
     this.#store = store
     this.#cache = cache
+    this.#buffer = buffer
   }
 
   /** The sequence of the first event at or after an id. */
@@ -165,7 +169,10 @@ export class TopicWalk {
     const { state } = this
     const cached = this.#cache.blockWith(state.topic, stored.lastSequence)
     if (cached !== undefined) return (this.#near = cached)
-    const block = (this.#near = readBlock(this.#store, state.topic, stored))
+    const target = this.#buffer?.lend(stored.length)
+    // The block before may lie in the same memory.
+    if (target !== undefined) this.#earlier = undefined
+    const block = (this.#near = readBlock(this.#store, state.topic, stored, target))
     this.reads++
     // A block with slices is read whole only if the cache has asked for it.
     if (block !== undefined) this.#cache.offer(state, block, stored.hasSlices)

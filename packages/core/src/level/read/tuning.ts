@@ -16,6 +16,19 @@ export const smallStepBytes = 32 * 1024
 export const shortReadBlocksMax = 128
 export const shortReadBytesMax = 256 * 1024
 
+/** A page with a query looks at about so many blocks at most, and passes so many bytes for each event that it finds. */
+export const queryPageBlocksMax = 256
+export const missedBytesPerMatchMax = 128 * 1024
+
+/** It asks the label index once the blocks without a match have cost so many bytes more than the others. */
+export const missedBytesMax = 16 * 1024
+
+/** Such a page reads blocks up to this size into one buffer. Only those with a single large event are larger. */
+export const bufferedBlockBytesMax = 32 * 1024
+
+/** It copies single events out of that buffer, unless more than this share of a block's events match. */
+export const excerptedShareMax = 1 / 8
+
 /** A scan of so few topics costs no more than a first look at the commits. */
 export const fewTopicsMax = 16
 

@@ -8,11 +8,19 @@ import type { IndexedBlock, IndexedValue } from './event-index.js'
 import type { Store } from './store.js'
 import { decoded } from './stored-entry.js'
 
-export function readBlock(store: Store, topic: string, found: IndexedBlock): Block | undefined {
+/** If the block lies in a segment, it is read into `target`, which must have its length. The default is new memory. */
+export function readBlock(
+  store: Store,
+  topic: string,
+  found: IndexedBlock,
+  target?: Uint8Array,
+): Block | undefined {
   const { lastId } = found
-  const bytes = found.isInSegment
-    ? store.eventIndex!.read(found)
-    : store.getLocalNow(store.keyspaces.events.blockKeys([{ topic, lastId }])[0]!)
+  let bytes: Uint8Array | undefined
+  if (!found.isInSegment)
+    bytes = store.getLocalNow(store.keyspaces.events.blockKeys([{ topic, lastId }])[0]!)
+  else if (target === undefined) bytes = store.eventIndex!.read(found)
+  else if (store.eventIndex!.fill(found, 0, target)) bytes = target
   // A damaged table may show an older version of the value.
   if (bytes?.length !== found.length) return undefined
   const block = decoded(() => Block.decode(topic, bytes))
