@@ -54,6 +54,8 @@ const noLock: SystemLock = { take: () => true, release: () => undefined }
 
 const code = 'GOETHE_WEAK_LOCK'
 let hasWarned = false
+/** Each opening asks for the lock a dozen times, and Node.js would search its folders for the addon each time. */
+let nativeLock: NativeLock | undefined
 
 /** False without the addon. A lock then keeps no other process out. */
 export function hasSystemLock(): boolean {
@@ -70,7 +72,7 @@ export function systemLock(): SystemLock {
   if (major < 26 || (major === 26 && minor < 15))
     throw new Error(`Goethe needs Node.js 26.15 or newer, and this is ${process.versions.node}`)
   try {
-    return new NativeLock(loadAddon())
+    return (nativeLock ??= new NativeLock(loadAddon()))
   } catch (error) {
     if (!hasWarned && !isSilenced()) warn(error as Error)
     hasWarned = true
