@@ -2,11 +2,11 @@
  * Each opening creates files, also one that only reads. If root creates them in the log of a service, the service
  * cannot write them. Giving them away afterwards would not survive a kill.
  */
-import { randomBytes } from 'node:crypto'
 import { closeSync, fstatSync, openSync, statSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { emitWarning } from '@goethe/core/internal/warnings'
+import { randomBytes } from '../system/builtins.js'
 
 export interface UserCheck {
   /** True if a directory without a log counts as its owner's. Containers often give root such a volume. */
@@ -60,7 +60,7 @@ function userOf(path: string): number | undefined {
 
 /** Some mounts give all files to one user, such as NFS with `root_squash`. On a read-only one, root changes nothing. */
 function getsNewFiles(user: number, directory: string): boolean {
-  const path = join(directory, `.goethe.${randomBytes(8).toString('hex')}`)
+  const path = join(directory, `.goethe.${randomBytes(8).toHex()}`)
   let file: number
   try {
     file = openSync(path, 'wx')

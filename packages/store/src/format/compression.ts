@@ -2,8 +2,8 @@
  * Compresses values in the thread pool: the mark of the store, the length of the content in 4 bytes, and raw
  * DEFLATE. The mark keeps such a value in the segments, whatever its key and size.
  */
-import { promisify } from 'node:util'
 import { constants, deflateRaw, inflateRaw } from 'node:zlib'
+import { promisify } from '../system/builtins.js'
 import { markBytes } from './pointer.js'
 
 const deflate = promisify(deflateRaw)

@@ -3,10 +3,10 @@
  * skips the buffer if its request joins another write. But LevelDB deletes a write-ahead log only after it
  * has synced both the table with its entries and the MANIFEST that names this table.
  */
-import { randomBytes } from 'node:crypto'
 import type { ClassicLevel } from 'classic-level'
 import { levelZeroTablesMax } from './due-compaction.js'
 import { levelFilesIn } from './file-names.js'
+import { randomBytes } from '../system/builtins.js'
 
 type Level = ClassicLevel<Uint8Array, Uint8Array>
 

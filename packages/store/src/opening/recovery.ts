@@ -7,7 +7,6 @@
  * Its *proof* is the first log that LevelDB needed at the checkpoint; earlier versions stored none. The *watermark* is
  * a file among LevelDB's that has the last durable group, so that a lost end does not pass for a crash.
  */
-import { randomBytes } from 'node:crypto'
 import { truncate } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { isReadLater } from '@goethe/core/internal/level'
@@ -34,6 +33,7 @@ import {
   writeState,
 } from '../format/store-state.js'
 import { type Reached, readWatermark, watermarkName } from '../segments/watermark.js'
+import { randomBytes } from '../system/builtins.js'
 
 export interface Recovered {
   readonly state: StoreState

@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { type FileHandle, open as openHandle, readFile, rename, statfs } from 'node:fs/promises'
 import { setTimeout as delay } from 'node:timers/promises'
-import { promisify } from 'node:util'
+import { promisify } from './builtins.js'
 
 export const openFile = (path: string, flags: number | string): Promise<number> =>
   promisify(open)(path, flags)
