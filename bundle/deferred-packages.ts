@@ -18,16 +18,24 @@ import { noteBundledFiles } from '../build-settings/bundled-files.ts'
 
 /** The names of their files, by package. */
 const fileNames: Record<string, string> = { '@grpc/grpc-js': 'grpc', yaml: 'yaml', zod: 'zod' }
+const names = Object.keys(fileNames)
 
 const requireAsServer = createRequire(new URL('../packages/server/package.json', import.meta.url))
 
+/** Writes the two files of each package. */
 export const deferredPackages: Plugin = {
   name: 'deferred-packages',
-  setup({ initialOptions, onStart, onResolve, onLoad }) {
-    const names = Object.keys(fileNames)
+  setup({ initialOptions, onStart }) {
     onStart(async () => {
       await Promise.all(names.map((name) => writePackage(name, initialOptions.outdir!)))
     })
+  },
+}
+
+/** Replaces each of these packages by its getters. */
+export const packageGetters: Plugin = {
+  name: 'package-getters',
+  setup({ onResolve, onLoad }) {
     // The getters are CommonJS, so an ES module between them and the file makes that an `import`.
     onResolve({ filter: /./, namespace: 'deferred' }, ({ path }) => ({ path, namespace: 'loader' }))
     onResolve({ filter: /./, namespace: 'loader' }, ({ path }) => ({ path, external: true }))
@@ -74,7 +82,7 @@ async function writePackage(name: string, folder: string): Promise<void> {
 }
 
 /** If a program bundles this code again as an ES module, it has no `require` for the modules of Node.js. */
-const builtinsWithoutRequire: Plugin = {
+export const builtinsWithoutRequire: Plugin = {
   name: 'builtins-without-require',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^[^.]/ }, ({ path }) =>

@@ -1,7 +1,7 @@
 /** The package `goethe`: the embedded log, the client and the server. */
 export * from '@goethe/core'
 export type * from '@goethe/client'
-// deferred-client.ts replaces this module, so that the first call loads the client.
+// deferred-functions.ts replaces the modules of `connect` and `readConfig`, so that the first call loads their code.
 export { connect } from '../packages/client/src/connect.js'
 export type {
   BlockReader,
@@ -38,7 +38,7 @@ export {
 } from '@goethe/store'
 export type { SharedLog } from '@goethe/shared'
 export { openLog } from './open-log.js'
-export { repairLog } from '@goethe/cluster/repair'
+export { repairLog } from './repair-log.js'
 export type {
   BucketCredentials,
   BucketLog,

@@ -23,8 +23,8 @@ const store = [
 
 /** The packages of each entry point. */
 const expected: Record<Exclude<keyof typeof entries, 'server'>, string[]> = {
-  // This loads only the server's configuration, the cluster's code for repairs, and the client's note of the timers.
-  index: [...core, ...store, '@goethe/client', '@goethe/cluster', '@goethe/server'],
+  // This loads only two small files of the server, and the client's note of the timers.
+  index: [...core, ...store, '@goethe/client', '@goethe/server'],
   directory: [...core, ...store],
   core: core,
   client: [...core, ...client],
@@ -53,6 +53,50 @@ test('a program that opens a log and appends loads nothing more', async () => {
     await log.append('orders', 'Faust')
     await log.close()`)
   expect(loaded.packages).toEqual(expected.index.toSorted())
+  expect(
+    loaded.sources.filter((path) => /packages\/(client|server)\/|\/repair\//.test(path)),
+  ).toEqual([
+    'packages/client/src/connection/http2-timers.ts',
+    'packages/server/src/config/config-error.ts',
+    'packages/server/src/run-until-signal.ts',
+  ])
+  // Each further file costs time, however small it is.
+  expect(loaded.files).toBeLessThanOrEqual(15)
+  // The last one shows an `import` of node:util.
+  const large = ['node:crypto', 'node:http2', 'node:v8', 'node:internal/util/diff']
+  expect(loaded.urls).toContain('node:zlib')
+  expect(large.filter((name) => loaded.urls.includes(name))).toEqual([])
+})
+
+test('`readConfig` throws the class of the entry, and loads YAML only for a file', async () => {
+  const { packages } = await loadedByProgram(`
+    const { throws } = await import('node:assert')
+    const read = () => goethe.readConfig({ flags: { 'grpc.port': 'none' } })
+    throws(read, (error) => error.constructor === goethe.ConfigError)`)
+  expect(packages).not.toContain('yaml')
+})
+
+test('a program can use its log after its own code was deleted', async () => {
+  const printed = await outputOf(`
+    import { cpSync, rmSync, symlinkSync } from 'node:fs'
+    cpSync(${JSON.stringify(dist)}, 'release/dist', { recursive: true })
+    cpSync(${JSON.stringify(join(root, 'package.json'))}, 'release/package.json')
+    symlinkSync(${JSON.stringify(join(root, 'node_modules'))}, 'release/node_modules', 'junction')
+    const { openLog } = await import('./release/dist/index.js')
+    await (await openLog('first')).close()
+    rmSync('release', { recursive: true })
+
+    process.on('warning', ({ code }) => console.log(code))
+    await using log = await openLog('my-log')
+    await log.append('orders', 'Faust')
+    await log.schedule('reports', 'daily', { key: 'daily', cron: '0 6 * * *' })
+    await log.exportTo(new WritableStream())
+    for await (const delivery of log.consumer('orders', 'shipping')) {
+      console.log(delivery.event.text())
+      await delivery.ack()
+      break
+    }`)
+  expect(printed).toBe('Faust\n')
 })
 
 test('the client that `connect` loads has the classes of the entry', async () => {
@@ -119,6 +163,10 @@ test.each(['--version', '--help'])('goethe %s loads no command and no log', asyn
 })
 
 interface Loaded {
+  /** All scripts, also those of Node.js. */
+  urls: string[]
+  /** The number of the bundle's files among them. */
+  files: number
   sources: string[]
   packages: string[]
 }
@@ -130,24 +178,33 @@ function loadedByProgram(code: string): Promise<Loaded> {
 
 /** Runs Node.js with these arguments, and returns what it has loaded of the bundle. */
 async function loadedBy(...args: string[]): Promise<Loaded> {
-  const cwd = mkdtempSync(join(tmpdir(), 'goethe-loaded-'))
-  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  const cwd = newFolder()
   await run(
     process.execPath,
     ['--require', join(import.meta.dirname, 'list-scripts.cjs'), ...args],
     { cwd },
   )
   const urls: string[] = JSON.parse(readFileSync(join(cwd, 'scripts.json'), 'utf8'))
-  const code = [...new Set(urls)]
-    .filter((url) => url.startsWith(pathToFileURL(dist).href))
-    .map((url) => readFileSync(new URL(url), 'utf8'))
-    .join('\n')
+  const files = [...new Set(urls)].filter((url) => url.startsWith(pathToFileURL(dist).href))
+  const code = files.map((url) => readFileSync(new URL(url), 'utf8')).join('\n')
   // esbuild writes the path of each source file above its code.
   const sources = code.match(/(?<=^\/\/ \.\.\/)(packages|node_modules)\/\S+$/gm) ?? []
   return {
-    sources,
+    urls,
+    files: files.length,
+    sources: sources.toSorted(),
     packages: [...new Set(sources.map(packageOf))].sort(),
   }
+}
+
+function outputOf(program: string): Promise<string> {
+  return run(process.execPath, ['--input-type=module', '--eval', program], { cwd: newFolder() })
+}
+
+function newFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'goethe-loaded-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  return folder
 }
 
 function packageOf(path: string): string {

@@ -11,15 +11,7 @@ import type { JournalHead } from './journal/journal-records.js'
 import { appliedKey, entryKey, headKey, logPrefix } from './member-keys.js'
 import { decodeOperations } from './operation-codec.js'
 
-/**
- * Copies all that is intact in a damaged log to a new one, and reports what is lost. Only reads `directory`,
- * which may also be that of a cluster member. Rejects with:
- *
- * - GOETHE_LOCKED if the log is open.
- * - GOETHE_INVALID_STORE if `directory` has no log, if `to` is not empty, if one of them is replaced meanwhile, or
- *   if the system refuses to read or write a file.
- * - GOETHE_FORMAT if the log needs a newer version.
- */
+/** Repairs as the store does, and also applies the journal of a member. */
 export function repairLog(directory: string, options: RepairOptions): Promise<RepairReport> {
   return repairStore(directory, options, { logPrefix, applyJournal })
 }
