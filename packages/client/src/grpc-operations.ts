@@ -99,6 +99,11 @@ export function grpcOperations(
         call(method, request, options?.signal),
       ),
 
+    trimmedTopics: (options, signal) =>
+      operate('topics', [options], (method, request) =>
+        callUnary(connection, method, request, signal),
+      ),
+
     // A replay may take long, so `close` cancels it.
     replayDeadLetters: (topic, options) =>
       operate('replayDeadLetters', [topic, options], (method, request) =>

@@ -2,7 +2,6 @@
 import { randomBytes } from 'node:crypto'
 import type {
   AbortSignalLike,
-  BasicLogApi,
   Clock,
   ConsumerOptions,
   DisposableReader,
@@ -97,7 +96,6 @@ export class GrpcTransport implements Transport<RemoteConsumer> {
     topics: ReadTopics,
     options: ReadOptions,
     starts: TimeStarts,
-    log: BasicLogApi,
   ): DisposableReader<Event> {
     const checked = checkRead(topics, options, this.clock)
     const {
@@ -128,7 +126,7 @@ export class GrpcTransport implements Transport<RemoteConsumer> {
         consistency,
         signal,
         period,
-        trims: bounds.refusesGaps ? new UnwatchedTrims(log, checked) : undefined,
+        trims: bounds.refusesGaps ? new UnwatchedTrims(this.operations, checked) : undefined,
         deadLetters: deadLetters ? { release: this.release } : undefined,
       }
       return new ReadSource(this.#connection, request)

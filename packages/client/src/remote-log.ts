@@ -207,7 +207,7 @@ export function withRemoteLog<Base extends object, Consumer extends EndableConsu
       options: ReadOptions,
     ): DisposableReader<Event> {
       this.#transport.calls.assertOpen()
-      return this.#transport.read(topics, options, this.#starts, this)
+      return this.#transport.read(topics, options, this.#starts)
     }
 
     seek(

@@ -14,6 +14,7 @@ import type {
   RedactOptions,
   RedactResult,
   TopicSelector,
+  TopicsOptions,
   TrimResult,
 } from '@goethe/core'
 import type { AppendPart } from '@goethe/core/internal/append'
@@ -37,7 +38,6 @@ export interface Transport<Consumer extends EndableConsumer> extends StartsServe
     topics: ReadTopics,
     options: ReadOptions,
     starts: TimeStarts,
-    log: BasicLogApi,
   ): DisposableReader<Event>
   cursor(cursor: CheckedCursor): CursorTransport
   /** Throws ArgumentError for wrong arguments. */
@@ -86,6 +86,8 @@ export interface Operations extends Pick<
   | 'setRetention'
   | 'history'
 > {
+  /** As `topics`, but as a part of a read: the signal ends it, and `close` does not wait for it. */
+  trimmedTopics(options: TopicsOptions, signal: AbortSignalLike): Promise<string[]>
   trim(topic: string, options: OwnTrimOptions): Promise<TrimResult>
   /** Gives the warnings of the response once for each `log`. */
   redact(topics: TopicSelector, options: RedactOptions, log: object): Promise<RedactResult>

@@ -1,6 +1,6 @@
 /** A trim comes while a live read has no connection, so that no server sees it overtake the read. */
 import type { BasicLogApi, EventLog, LogEvent, ReadOptions, ReadTopics } from '@goethe/core'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { TcpProxy } from '../tests-support/tcp-proxy.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
 import { WebServer } from '../tests-support/web-server.js'
@@ -74,6 +74,65 @@ describe.each(Object.keys(ways) as (keyof typeof ways)[])('a follower over %s', 
       await log.append('shop/orders', 'second')
     })
     await expect(next).rejects.toMatchObject(missed('shop/orders'))
+  })
+
+  test('rejects if it began at the next sequence, or if dead letters are trimmed', async () => {
+    const { log, client, offline, follow, empty } = await setUp()
+    await log.append('jobs', 'first')
+    const withLetters = [
+      follow(['jobs', 'jobs/dead-letters']),
+      follow({ prefix: 'job' }, { deadLetters: true }),
+    ]
+    for (const next of withLetters) expect(await next()).toBe('first')
+    const fromSequence = follow('jobs', { from: 2 })()
+    fromSequence.catch(() => undefined)
+    // This read has begun after the other one, on the same server.
+    const later = follow('jobs')
+    expect(await later()).toBe('first')
+    await client.topics()
+    await offline(async () => {
+      await log.append('jobs/dead-letters', 'lost', { keepRecords: true })
+      await empty('jobs/dead-letters')
+    })
+    for (const next of withLetters)
+      await expect(next()).rejects.toMatchObject(missed('jobs/dead-letters'))
+    await offline(async () => {
+      await log.append('jobs', 'lost')
+      await empty('jobs')
+      await log.append('jobs', 'third')
+    })
+    await expect(fromSequence).rejects.toMatchObject(missed('jobs'))
+  })
+
+  test('asks for trims when it has reconnected, and not at a later event', async () => {
+    const { log, offline, follow } = await setUp()
+    await log.append('shop/orders', 'first')
+    const next = follow({ prefix: 'shop/' })
+    expect(await next()).toBe('first')
+    const topics = vi.spyOn(log, 'topics')
+    const second = next()
+    await offline(() => Promise.resolve())
+    await expect.poll(() => topics.mock.calls.length, { timeout: 20_000 }).toBe(1)
+    await log.append('shop/invoices', 'second')
+    expect(await second).toBe('second')
+    expect(topics).toHaveBeenCalledOnce()
+  })
+
+  test('ends at once if it is closed while it asks for trims', async () => {
+    const { log, client, offline } = await setUp()
+    await log.append('shop/orders', 'first')
+    const reader = client.read('*', { follow: true })
+    const events = reader[Symbol.asyncIterator]()
+    await events.next()
+    const answer = Promise.withResolvers<string[]>()
+    const topics = vi.spyOn(log, 'topics').mockReturnValue(answer.promise)
+    const pending = events.next()
+    await offline(() => Promise.resolve())
+    await expect.poll(() => topics.mock.calls.length, { timeout: 20_000 }).toBe(1)
+    await reader.close()
+    expect(await pending).toMatchObject({ done: true })
+    await client.close()
+    answer.resolve([])
   })
 
   test('goes on after trims of what it has had, of other topics, and before it began', async () => {

@@ -3,50 +3,56 @@
  * request, the server watches for trims itself.
  *
  * The log knows how far each topic is trimmed, but not when that happened. A trim beyond the read's position has certainly
- * come after the read began in two cases:
+ * come after the read began in these cases:
  *
  * - The read has had an event of that topic.
  * - The trim has removed an event that was appended after the read began. Only a read with `follow` needs such events.
+ * - A page has announced further events, and none is left.
  *
- * After any other trim, the read returns just what it would if the trim had come before it.
+ * After any other trim, the read returns just what it would if that topic had been trimmed before the read began.
  */
-import type { AbortSignalLike, BasicLogApi } from '@goethe/core'
-import { unlessAborted } from '@goethe/core/internal/api'
+import { type AbortSignalLike, onAbort } from '@goethe/core/internal/api'
 import { type CheckedTopics, readsTopic } from '@goethe/core/internal/arguments'
 import { type CheckedRead, followedTopicsMax, missedByRead } from '@goethe/core/internal/read'
-import { trimmedTopics } from '@goethe/core/internal/removal'
 import { higher } from '@goethe/core/internal/time'
+import type { Operations } from './transport.js'
 
-type TopicLister = Pick<BasicLogApi, 'topics'>
+/** The client asks for up to so many topics of a prefix by name. For more, it lists all trimmed topics with that prefix. */
+const namedTopicsMax = 16
+const pageSize = 1000
 
 /** Belongs to one iteration of a read. */
 export class UnwatchedTrims {
-  readonly #log: TopicLister
+  readonly #operations: Pick<Operations, 'trimmedTopics'>
   readonly #selector: CheckedTopics
   readonly #to: bigint | undefined
   readonly #signal: AbortSignalLike | undefined
+  readonly #isFromEnd: boolean
   /** The topics of which the read has had an event. */
   readonly #readTopics = new Set<string>()
-  /** The read needs only the events after this id. Undefined as long as only the server knows its start. */
-  #position: bigint | undefined
-  /** The log's last id when a read with `follow` began. A server of release 0.14 does not tell it. */
+  /** The read needs only the events after this id. It is 0n as long as only the server knows the start. */
+  #position: bigint
+  /** The log's last id when a read with `follow` began. A server of release 0.14 tells it only to a read from the end. */
   #firstEndId: bigint | undefined
   #hasBegun = false
-  /** What the present request must still check: its next message, its first events, or nothing. */
-  #unchecked: 'message' | 'events' | undefined
+  #mustCheck = false
+  #check: AbortController | undefined
 
-  constructor(log: TopicLister, { selector, from, bounds }: CheckedRead) {
-    this.#log = log
+  constructor(
+    operations: Pick<Operations, 'trimmedTopics'>,
+    { selector, from, bounds }: CheckedRead,
+  ) {
+    this.#operations = operations
     this.#selector = selector
     this.#to = bounds.to
     this.#signal = bounds.signal
-    if (from.type === 'start') this.#position = 0n
-    else if (from.type === 'id') this.#position = from.id - 1n
+    this.#isFromEnd = from.type === 'end'
+    this.#position = from.type === 'id' ? from.id - 1n : 0n
   }
 
   /** Call it before each request. */
   noteRequest(): void {
-    if (this.#hasBegun) this.#unchecked = 'message'
+    this.#mustCheck = this.#hasBegun
   }
 
   /** Takes the log's last id from the response to a read with `follow`. */
@@ -57,59 +63,71 @@ export class UnwatchedTrims {
 
   /** Says that the read continues after this id. */
   notePosition(id: bigint): void {
+    if (this.#isFromEnd) this.#firstEndId ??= id
     this.#position = id
     this.#hasBegun = true
   }
 
   /**
-   * Call it for each message, with the topics of its events, and before `notePosition`. It rejects with
-   * GOETHE_EVENT_NOT_FOUND if a trim has overtaken the read. A failed check can be repeated.
+   * Call it with the events of each message, and before `notePosition`. At the first message of a later request, it
+   * rejects with GOETHE_EVENT_NOT_FOUND if a trim has overtaken the read. `isCut` says that announced events are gone.
    */
-  async check(events: readonly { readonly topic: string }[], isLast: boolean): Promise<void> {
-    // The server's watch has certainly begun only when it sends events, or ends the read.
-    const isWatched = events.length > 0 || isLast
-    if (this.#unchecked === 'message' || (this.#unchecked === 'events' && isWatched)) {
-      const asked = this.#lostTopic(new Set(events.map(({ topic }) => topic)))
-      const topic = await (this.#signal ? unlessAborted(asked, this.#signal) : asked)
-      if (topic !== undefined) throw missedByRead(topic)
-      this.#unchecked = isWatched ? undefined : 'events'
+  async check(events: readonly { readonly topic: string }[], isCut = false): Promise<void> {
+    if (this.#mustCheck) {
+      const check = (this.#check = new AbortController())
+      const signal = this.#signal
+      const stopListening = signal && onAbort(signal, () => check.abort(signal.reason))
+      try {
+        const topic = await (isCut
+          ? this.#trimmedAfter(this.#position)
+          : this.#lostTopic(new Set(events.map((event) => event.topic))))
+        if (topic !== undefined) throw missedByRead(topic)
+      } finally {
+        stopListening?.()
+      }
+      this.#mustCheck = false
     }
     for (const { topic } of events)
       if (this.#readTopics.size < followedTopicsMax) this.#readTopics.add(topic)
   }
 
+  /** Cancels a check in flight. */
+  close(): void {
+    this.#check?.abort()
+  }
+
   async #lostTopic(received: ReadonlySet<string>): Promise<string | undefined> {
-    const position = this.#position
-    if (position === undefined) return undefined
-    // The reader compares the sequences of these, which also tells a trim before the fetch from one after it.
-    const continued = this.#readTopics.intersection(received)
-    if (this.#selector.type === 'topic' && continued.size > 0) return undefined
-    const endId = this.#firstEndId
-    const suspects = this.#readTopics.difference(continued)
-    if (suspects.size > 0 && (endId === undefined || position < endId)) {
-      const topic = await this.#trimmedAfter(position, (one) => suspects.has(one))
+    const [position, endId] = [this.#position, this.#firstEndId]
+    if (endId === undefined || position < endId) {
+      // The reader compares the sequences of the topics that go on in this message.
+      const topic = await this.#trimmedAfter(position, this.#readTopics.difference(received))
       if (topic !== undefined) return topic
     }
-    if (endId === undefined) return undefined
-    return this.#trimmedAfter(higher(position, endId), (one) => !continued.has(one))
+    return endId === undefined ? undefined : this.#trimmedAfter(higher(position, endId))
   }
 
-  async #trimmedAfter(id: bigint, counts: (topic: string) => boolean): Promise<string | undefined> {
+  /** A topic that has lost an event after this id: one of the given topics, or else any topic of the read. */
+  async #trimmedAfter(id: bigint, among?: ReadonlySet<string>): Promise<string | undefined> {
     if (this.#to !== undefined && id + 1n >= this.#to) return undefined
-    for await (const topic of trimmedTopics(this.#log, commonPrefixOf(this.#selector), id))
-      if (readsTopic(this.#selector, topic) && counts(topic)) return topic
-    return undefined
+    const selector = this.#selector
+    const list = (prefix: string, limit: number, after?: string): Promise<string[]> =>
+      this.#operations.trimmedTopics(
+        { prefix, trimmedAfter: id, limit, after },
+        this.#check!.signal,
+      )
+    const findAmong = async (names: readonly string[]): Promise<string | undefined> => {
+      // A topic sorts before the longer names that start with its name.
+      const found = await Promise.all(names.map((name) => list(name, 1)))
+      return names.find((name, at) => found[at]![0] === name)
+    }
+    if (selector.type === 'topic') return findAmong([...(among ?? [selector.topic])])
+    if (selector.type === 'list') return findAmong([...(among ?? selector.topics)])
+    if (among && among.size <= namedTopicsMax) return findAmong([...among])
+    for (let after: string | undefined; ;) {
+      const page = await list(selector.prefix, pageSize, after)
+      const topic = page.find((name) => among?.has(name) ?? readsTopic(selector, name))
+      if (topic !== undefined || page.length < pageSize) return topic
+      after = page.at(-1)
+    }
   }
-}
-
-/** One request for this prefix takes the place of one for each topic of a list. */
-function commonPrefixOf(selector: CheckedTopics): string {
-  if (selector.type === 'prefix') return selector.prefix
-  if (selector.type === 'topic') return selector.topic
-  let prefix = ''
-  for (const character of selector.topics[0] ?? '') {
-    if (!selector.topics.every((topic) => topic.startsWith(prefix + character))) break
-    prefix += character
-  }
-  return prefix
 }

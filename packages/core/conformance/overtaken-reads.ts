@@ -37,6 +37,21 @@ export function overtakenReadTests({ group, test }: Suite): void {
       for (const loop of loops) assertEqual(await countEvents(loop), orderCount)
     })
 
+    test(
+      'leaves no loop short if it empties a topic that the loop has not reached',
+      long,
+      async ({ log }) => {
+        await log.append('shop/jobs', Array(100).fill('job'))
+        await addOrders(log)
+        const loops = await beginEach(selections.map((one) => log.read(one)))
+        await log.trim('shop/orders', { before: 'end' })
+        for (const loop of loops) {
+          const count = await countEvents(loop, 'shop/').catch(unlessMissed)
+          assert(count === undefined || count === orderCount + 100, `A loop has ${count} events`)
+        }
+      },
+    )
+
     test('leaves no loop short if it empties the topic', long, async ({ log }) => {
       await addOrders(log)
       const loops = await beginEach(['shop/orders', ...selections].map((one) => log.read(one)))

@@ -8,8 +8,7 @@ import {
   projector,
   reactor,
 } from '@event-driven-io/emmett'
-import { type BasicLogApi, GoetheError } from '@goethe/core'
-import { mayFeedReadModel, trimmedTopics } from '@goethe/core/internal/removal'
+import type { BasicLogApi } from '@goethe/core'
 import { CursorCheckpoints } from './cursor-checkpoints.js'
 import type {
   GoetheConsumerOptions,
@@ -19,6 +18,7 @@ import type {
 } from './event-store-api.js'
 import { type AnyProcessor, type EventSource, EventSubscription } from './event-subscription.js'
 import type { GoetheReadEventMetadata, ReplaceRedacted } from './recorded-event.js'
+import { TrimCheck } from './trim-check.js'
 
 export class EventConsumer implements GoetheEventConsumer {
   readonly consumerId: string
@@ -42,10 +42,10 @@ export class EventConsumer implements GoetheEventConsumer {
     this.#context = { eventStore }
     this.#subscriptions = processors.map((processor) => {
       // Such a processor does not tell its types.
-      const checkStart = this.#startCheckOf(processor, undefined)
-      const skipTrimmed = checkStart === undefined
+      const trimCheck = this.#trimCheckOf(processor, undefined)
+      const skipTrimmed = trimCheck === undefined
       const read: EventSource['read'] = (from) => log.read('*', { from, follow: true, skipTrimmed })
-      return new EventSubscription(processor, { read }, { takesAny: false, checkStart })
+      return new EventSubscription(processor, { read }, { takesAny: false, trimCheck })
     })
   }
 
@@ -108,23 +108,19 @@ export class EventConsumer implements GoetheEventConsumer {
     checkpoints: CursorCheckpoints,
     types: readonly string[] | undefined,
   ): AnyProcessor {
-    const checkStart = this.#startCheckOf(processor, types)
-    const options = { takesAny: types === undefined, checkStart }
+    const trimCheck = this.#trimCheckOf(processor, types)
+    const options = { takesAny: types === undefined, trimCheck }
     this.#subscriptions.push(new EventSubscription(processor, checkpoints, options))
     return processor
   }
 
   /** A projector builds a read model, so it needs all events of its streams. A reactor can begin with any event. */
-  #startCheckOf(
+  #trimCheckOf(
     processor: AnyProcessor,
     types: readonly string[] | undefined,
-  ): (() => Promise<void>) | undefined {
-    if (processor.type !== 'projector' || this.#hold === false) return undefined
-    return async () => {
-      for await (const topic of trimmedTopics(this.#log, ''))
-        if (await mayFeedReadModel(this.#log, topic, types && { types }))
-          throw trimmedError(processor, topic)
-    }
+  ): TrimCheck | undefined {
+    const needsAll = processor.type === 'projector' && this.#hold !== false
+    return needsAll ? new TrimCheck(this.#log, processor.id, types) : undefined
   }
 
   async #run(): Promise<void> {
@@ -145,13 +141,4 @@ export class EventConsumer implements GoetheEventConsumer {
   async #stopAll(): Promise<void> {
     await Promise.all(this.#subscriptions.map((subscription) => subscription.stop()))
   }
-}
-
-function trimmedError({ id }: AnyProcessor, topic: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_EVENT_NOT_FOUND',
-    `Projector '${id}' begins at the start of the log, and would lack the events that retention or a trim has removed ` +
-      `from topic '${topic}'. If it does not need them, give it its own consumer with { hold: false }`,
-    { details: { topic } },
-  )
 }

@@ -2,6 +2,7 @@ import type { CurrentMessageProcessorPosition, MessageProcessor } from '@event-d
 import type { EventReader, Position } from '@goethe/core'
 import { originOf } from '@goethe/core/internal/format'
 import { type ReplaceRedacted, readEventOf } from './recorded-event.js'
+import type { TrimCheck } from './trim-check.js'
 
 /** A processor of any kind of messages. */
 export type AnyProcessor = MessageProcessor<any, any, any, any>
@@ -19,8 +20,8 @@ export interface EventSource {
 interface SubscriptionOptions {
   /** True if the processor names no types, and so gets the events of other programs too. */
   readonly takesAny: boolean
-  /** Runs before a read from the start of the log, and may reject it. */
-  readonly checkStart: (() => Promise<void>) | undefined
+  /** Undefined if the processor may go on without trimmed events. */
+  readonly trimCheck: TrimCheck | undefined
 }
 
 /** Passes the events of a source to a processor. */
@@ -28,13 +29,13 @@ export class EventSubscription {
   readonly processor: AnyProcessor
   readonly #source: EventSource
   readonly #takesAny: boolean
-  readonly #checkStart: SubscriptionOptions['checkStart']
+  readonly #trimCheck: TrimCheck | undefined
   #reader: EventReader | undefined
   #isStopped = false
 
   constructor(processor: AnyProcessor, source: EventSource, options: SubscriptionOptions) {
     this.#takesAny = options.takesAny
-    this.#checkStart = options.checkStart
+    this.#trimCheck = options.trimCheck
     this.processor = processor
     this.#source = source
   }
@@ -44,10 +45,14 @@ export class EventSubscription {
     this.#isStopped = false
     const from = positionOf(await this.processor.start(context))
     try {
-      if (from === 'start') await this.#checkStart?.()
+      let startCheck = from === 'start' ? this.#trimCheck : undefined
+      await startCheck?.assertNoneTrimmed()
       if (this.#isStopped) return
       this.#reader = this.#source.read(from)
       for await (const events of this.#reader.batches()) {
+        // A trim may have come between the first check and the read.
+        await startCheck?.assertNoneTrimmed()
+        startCheck = undefined
         // Dead letters are copies of other events.
         const originals = events.filter((event) => originOf(event) === undefined)
         await this.#handle(
@@ -56,6 +61,8 @@ export class EventSubscription {
         )
         if (!this.processor.isActive) return
       }
+    } catch (error) {
+      throw this.#trimCheck?.explain(error) ?? error
     } finally {
       await this.processor.close(context)
     }

@@ -141,7 +141,8 @@ export class Continuity {
       isOfOneTopic && match === undefined && last !== undefined && next.length > 0
     const isConsecutive =
       canCompareSequences && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at)
-    if (isConsecutive && (await history.deletedAfter(lastId - 1n)) === undefined) return undefined
+    if (isConsecutive && (skipTrimmed || (await history.deletedAfter(lastId - 1n)) === undefined))
+      return undefined
     const sinceId = beganWhole === true && lastId > 0n ? lastId : BigInt(since ?? 0)
     // Without a query, a hold lets no event go that is not applied, so a trim means that somebody has released it.
     // `excusesTrims` is true if the hold is older than the trims since the last check.

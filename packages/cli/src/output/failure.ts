@@ -82,6 +82,8 @@ const notFoundCodes: ReadonlySet<GoetheErrorCode> = new Set([
 function adviceFor(error: unknown): string | undefined {
   if (isExplained(error)) return error.advice
   if (!isGoetheError(error)) return undefined
+  if (error.details.isOvertaken === true)
+    return '`goethe read` and `goethe export` skip such events with --skip-trimmed'
   const { reason } = (error.cause ?? {}) as Partial<ConnectFailure>
   return (reason && connectAdvices[reason]) ?? advices[error.code]
 }

@@ -6,6 +6,7 @@ import {
   type ReplayResult,
   type RetryNowResult,
   type RunOutcome,
+  type TopicsOptions,
   type TrimOptions,
 } from '@goethe/core'
 import { withJson } from '@goethe/core/internal/api'
@@ -65,6 +66,10 @@ import {
 } from './results.js'
 import { type WaitingJson, waitingOfJson } from './waiting-json.js'
 
+function topicsRequest(options: TopicsOptions): WebRequest {
+  return { path: '/topics', query: { ...checkTopics(options) } }
+}
+
 export function httpOperations(requests: Requests, calls: CallsInFlight): Operations {
   const { clock } = requests.options
 
@@ -110,8 +115,11 @@ export function httpOperations(requests: Requests, calls: CallsInFlight): Operat
     },
 
     async topics(options = {}) {
-      const query = { ...checkTopics(options) }
-      return (await call<{ topics: string[] }>({ path: '/topics', query })).topics
+      return (await call<{ topics: string[] }>(topicsRequest(options))).topics
+    },
+
+    async trimmedTopics(options, signal) {
+      return (await requests.call<{ topics: string[] }>(topicsRequest(options), signal)).topics
     },
 
     async describe(topic, options) {

@@ -1,7 +1,6 @@
 /** Gives `remote-log.ts` its appends, reads, cursors, consumers and operations over HTTP. */
 import type {
   AbortSignalLike,
-  BasicLogApi,
   Clock,
   ConsumerOptions,
   DisposableReader,
@@ -76,14 +75,13 @@ export class HttpTransport implements Transport<WebConsumer> {
     topics: ReadTopics,
     options: ReadOptions,
     starts: TimeStarts,
-    log: BasicLogApi,
   ): DisposableReader<Event> {
     const checked = checkRead(topics, options, this.clock)
     const { selector, from, consistency, bounds, follow } = checked
     const { match, to, limit, refusesGaps, signal } = bounds
     const period = exactPeriod(options, this.clock)
     const openFrom = (start: CheckedPosition): EventSource => {
-      const trims = refusesGaps ? new UnwatchedTrims(log, checked) : undefined
+      const trims = refusesGaps ? new UnwatchedTrims(this.operations, checked) : undefined
       const request = { ...checked, from: start, match, to, period, limit, trims, signal }
       const source = new (follow ? LiveEvents : EventPages)(this.#requests, request)
       return refusesGaps ? withoutGaps(source) : source

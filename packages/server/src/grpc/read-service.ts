@@ -159,7 +159,8 @@ const sendBlocks: Send = async ({ context, signal }, stream, open) => {
   try {
     stream.sendMetadata(headers)
     const byTime = isPeriodRequest(request)
-    if (beganAfter !== undefined || byTime)
+    // A client that has reconnected looks for trims when it gets the first message.
+    if (beganAfter !== undefined || byTime || (request.follow && request.refuseGaps))
       await write(stream, { ranges: [], beganAfter, byTime }, signal)
     for await (const ranges of reader.blocks()) {
       const blocks = asBlocks(ranges, request.reverse)

@@ -7,7 +7,6 @@ import { inTime } from '@goethe/core/internal/api'
 import { checkReadTopics, exactTime } from '@goethe/core/internal/arguments'
 import { followsFromTime } from '@goethe/core/internal/read'
 import { startOfTime } from '@goethe/core/internal/time'
-import type { ServerContext } from '../server-context.js'
 import type { ServedLog } from './served-log.js'
 
 /** A database that takes longer to tell its last id counts as unreachable. */
@@ -24,7 +23,7 @@ export function followsFromMovingStart(options: ReadOptions): boolean {
  */
 export async function endAtStart(
   log: ServedLog,
-  { clock, database }: Pick<ServerContext, 'clock' | 'database'>,
+  { clock, database }: { readonly clock: Clock; readonly database?: object | undefined },
   { follow, skipTrimmed }: ReadOptions,
 ): Promise<bigint | undefined> {
   if (follow !== true || skipTrimmed !== false) return undefined

@@ -50,7 +50,7 @@ export class EventPages implements EventSource {
     const request = { path: '/events', query }
     trims?.noteRequest()
     const { events, next, point, isChecked } = await this.#requests.call<Page>(request, signal)
-    await trims?.check(events, true)
+    await trims?.check(events, events.length === 0)
     this.#query = { ...query, from: next, point }
     this.point = point ?? this.point
     this.isChecked = isChecked === true
@@ -63,6 +63,7 @@ export class EventPages implements EventSource {
   }
 
   close(): void {
+    this.#request.trims?.close()
     this.#isOver = true
   }
 }

@@ -96,6 +96,7 @@ export class LiveEvents implements EventSource {
 
   close(): void {
     this.#isClosed = true
+    this.#request.trims?.close()
     this.#end()
   }
 
@@ -135,10 +136,8 @@ export class LiveEvents implements EventSource {
     const { trims } = this.#request
     const bytes = await this.#read(stream)
     if (bytes === undefined) {
-      if (this.#request.to === undefined || this.#stops)
-        throw stream.exchange.failure('the stream ended')
-      await trims?.check([], true)
-      return undefined
+      if (this.#request.to !== undefined && !this.#stops) return undefined
+      throw stream.exchange.failure('the stream ended')
     }
     this.#failures = 0
     stream.turn.moved()
@@ -150,7 +149,7 @@ export class LiveEvents implements EventSource {
       } else if (data === undefined) this.#note(block)
       else events.push(eventOfJson(JSON.parse(data) as EventJson))
     }
-    await trims?.check(events, false)
+    await trims?.check(events)
     const last = events.at(-1)
     if (last !== undefined) {
       trims?.notePosition(last.id)

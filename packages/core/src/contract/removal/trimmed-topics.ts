@@ -7,14 +7,13 @@ import { literally } from '../read/star-topics.js'
 
 const pageSize = 100
 
-/** The topics with a prefix that have lost an event after an id to a trim. It leaves out those of the server. */
+/** The trimmed topics with a prefix. It leaves out those of the server. */
 export async function* trimmedTopics(
   log: Pick<BasicLogApi, 'topics'>,
   prefix: string,
-  trimmedAfter = 0n,
 ): AsyncGenerator<string, void, undefined> {
   for (let after: string | undefined; ;) {
-    const page = await log.topics({ prefix, trimmedAfter, after, limit: pageSize })
+    const page = await log.topics({ prefix, trimmedAfter: 0n, after, limit: pageSize })
     yield* page.filter((topic) => !isOwnTopic(topic))
     if (page.length < pageSize) return
     after = page.at(-1)
