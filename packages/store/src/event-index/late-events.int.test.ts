@@ -88,3 +88,26 @@ it('a repair rebuilds the lists and the totals', async () => {
   expect(await problemsOf(log)).toEqual([])
   await expectRightTimes(log)
 })
+
+it('repeated seeks among late events do not read the page of their list again', async () => {
+  await using folder = await tempFolder()
+  await using log = await openLog(folder.path, { durability: 'os' })
+  const late = Array.from({ length: 100 }, (_, at) => ({
+    data: at,
+    time: new Date(historyMs + at),
+  }))
+  await log.append('a', late)
+  // The deletion makes the log sort its notes into a section.
+  await log.append('gone', late)
+  await log.deleteTopic('gone')
+  await log.waitForErasure()
+  const readsOf = async (at: number): Promise<number> => {
+    const before = log.status().storeReads
+    expect((await log.seek('a', new Date(historyMs + at)))?.data).toBe(at)
+    return log.status().storeReads - before
+  }
+  // The first seek reads the directory of the section, and one page.
+  expect(await readsOf(10)).toBeGreaterThanOrEqual(2)
+  // Only a read that need not wait fills the cache, and on a busy machine that may not be the first one.
+  await expect.poll(() => readsOf(20), { timeout: 10_000 }).toBe(0)
+})

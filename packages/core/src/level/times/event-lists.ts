@@ -18,10 +18,13 @@ export class EventLists {
     }
   }
 
-  /** The next call of `add` may change the result. */
+  /** `add` may append to the result, even out of order. But the events that it has now keep their indexes. */
   get(hash: number): readonly ListedEvent[] {
     const list = this.#lists.get(hash | 0) ?? []
-    return this.#unsorted.delete(hash | 0) ? list.sort(byTime) : list
+    if (!this.#unsorted.delete(hash | 0)) return list
+    const sorted = list.toSorted(byTime)
+    this.#lists.set(hash | 0, sorted)
+    return sorted
   }
 
   /** In ascending order. */

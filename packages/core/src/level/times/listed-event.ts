@@ -68,10 +68,15 @@ export function byTime(one: Pick<DatedEvent, 'ms' | 'id'>, other: typeof one): n
   return one.ms - other.ms || (one.id < other.id ? -1 : 1)
 }
 
-/** How many events of a list come before this millisecond and this id. */
-export function countBefore(list: readonly DatedEvent[], ms: number, id: bigint): number {
+/** How many of the first `length` events of a list come before this millisecond and this id. */
+export function countBefore(
+  list: readonly DatedEvent[],
+  ms: number,
+  id: bigint,
+  length: number = list.length,
+): number {
   let low = 0
-  for (let high = list.length; low < high;) {
+  for (let high = length; low < high;) {
     const middle = (low + high) >>> 1
     const event = list[middle]!
     if (event.ms < ms || (event.ms === ms && event.id < id)) low = middle + 1

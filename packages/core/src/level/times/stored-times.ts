@@ -63,7 +63,7 @@ export class StoredTimes {
     return this.#notedEntries
   }
 
-  /** The events of the notes that are on a list. A write may change the result. */
+  /** The events of the notes that are on a list. A write may append to the result, as in `EventLists.get`. */
   notedList(hash: number): readonly ListedEvent[] {
     const { lists, unlisted } = (this.#noted ??= {
       lists: new EventLists(),
