@@ -41,7 +41,7 @@ import { eventFromMessage, eventToMessage } from '../convert/events.js'
 import {
   nearestFromMessage,
   nearestToMessage,
-  positionInputFromMessage,
+  positionFromMessage,
   positionToMessage,
   timeToMessage,
 } from '../convert/positions.js'
@@ -104,7 +104,7 @@ const table = {
       seekRequest(topics, checkSeek(topics, position, options), options, isTimePosition(position)),
     async serve(log, { topic, topics, position, match, nearest, consistency, earlyTimes }) {
       const isLatest = position?.at.case === 'time' && position.at.value === 'latest'
-      const at = isLatest ? 'latest' : notEmpty(positionInputFromMessage(position), 'The position')
+      const at = isLatest ? 'latest' : notEmpty(positionFromMessage(position), 'The position')
       if (topics !== undefined && topic !== '')
         throw new ArgumentError("'topic' and 'topics' cannot be combined; pass one of them")
       const event = await log.seek(readTopicsFromMessage(topics) ?? topic, at, {

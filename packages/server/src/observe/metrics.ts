@@ -20,7 +20,18 @@ const durationBuckets = [
   0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10,
 ]
 
-/** Commits are added to the metrics in batches of this size, or at a scrape, so that responses do not wait for that. */
+/** A request that has ended, with its error code or 'OK'. */
+interface EndedRequest {
+  readonly protocol: Protocol
+  readonly method: string
+  readonly code: string
+  readonly durationMs: number
+}
+
+/**
+ * Requests and commits are added to the metrics in batches of this size, or at a scrape. That costs less than one at a
+ * time, and few responses wait for it.
+ */
 const uncountedMax = 256
 
 let ofProcess: Registry | undefined
@@ -48,6 +59,7 @@ export class Metrics {
   readonly #appendedEvents: Counter
   readonly #appendedBytes: Counter
   readonly #uncounted: Commit[] = []
+  readonly #uncountedRequests: EndedRequest[] = []
   /** Counters with labels are too slow for each short read. */
   readonly #uncountedReads = new Map<Protocol, { events: number; bytes: number }>()
 
@@ -59,10 +71,16 @@ export class Metrics {
       labelNames: readonly Label[] = [],
     ) => ({ name: `goethe_${name}`, help, labelNames: [...labelNames], registers })
     const call = ['protocol', 'method'] as const
-    this.#requests = new Counter(
-      named('requests_total', 'Requests that ended, by their error code or OK.', [...call, 'code']),
-    )
+    const countRequests = (): void => this.#countRequests()
+    this.#requests = new Counter({
+      collect: countRequests,
+      ...named('requests_total', 'Requests that ended, by their error code or OK.', [
+        ...call,
+        'code',
+      ]),
+    })
     this.#durations = new Histogram({
+      collect: countRequests,
       ...named(
         'request_duration_seconds',
         'Time from a request to its response, without streams.',
@@ -106,9 +124,16 @@ export class Metrics {
 
   /** Counts a request. Call the returned function with its error code, or 'OK', when it ends. */
   request(protocol: Protocol, method: string): (code: string) => void {
-    const stop = this.#durations.startTimer({ protocol, method })
+    const beganMs = performance.now()
     return (code) => {
-      stop()
+      const request = { protocol, method, code, durationMs: performance.now() - beganMs }
+      if (this.#uncountedRequests.push(request) >= uncountedMax) this.#countRequests()
+    }
+  }
+
+  #countRequests(): void {
+    for (const { protocol, method, code, durationMs } of this.#uncountedRequests.splice(0)) {
+      this.#durations.observe({ protocol, method }, durationMs / 1000)
       this.#requests.inc({ protocol, method, code })
     }
   }

@@ -19,9 +19,16 @@ interface Registered {
   readonly propagation: TextMapPropagator
 }
 
+type Global = { [apiKey]?: Partial<Registered> }
+
 /** Our own copy does nothing where the application has registered nothing. */
 const own: Registered = { trace, context, propagation }
 
+/** False while the application has registered nothing, so that no span could be seen. */
+export function hasRegistered(): boolean {
+  return (globalThis as Global)[apiKey] !== undefined
+}
+
 export function registered<Part extends keyof Registered>(part: Part): Registered[Part] {
-  return (globalThis as { [apiKey]?: Partial<Registered> })[apiKey]?.[part] ?? own[part]
+  return (globalThis as Global)[apiKey]?.[part] ?? own[part]
 }

@@ -100,3 +100,11 @@ test('spans are made and forwarded for an application that registers an earlier 
 test('nothing is forwarded without an active span', () => {
   expect(activeSpanHeaders()).toEqual({})
 })
+
+test('without an SDK, a request runs and its headers are not read', () => {
+  vi.stubGlobal(Symbol.for('opentelemetry.js.api.1'), undefined)
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const headerOf = vi.fn<() => undefined>()
+  expect(new Tracing().begin('Append', headerOf).run(() => 'done')).toBe('done')
+  expect(headerOf).not.toHaveBeenCalled()
+})

@@ -5,6 +5,7 @@
 import {
   type Attributes,
   type Context,
+  INVALID_SPAN_CONTEXT,
   ROOT_CONTEXT,
   type Span,
   SpanKind,
@@ -14,7 +15,7 @@ import {
   isSpanContextValid,
   trace,
 } from '@opentelemetry/api'
-import { registered } from './registered-api.js'
+import { hasRegistered, registered } from './registered-api.js'
 
 /** Returns a header or metadata entry by its name in lower case. */
 type HeaderOf = (name: string) => string | undefined
@@ -29,6 +30,14 @@ export interface RequestSpan {
   end(code: string): void
 }
 
+/** Stands for every span while the process has no SDK. */
+const noSpan: RequestSpan = {
+  span: trace.wrapSpanContext(INVALID_SPAN_CONTEXT),
+  context: ROOT_CONTEXT,
+  run: (work) => work(),
+  end: () => undefined,
+}
+
 export class Tracing {
   readonly #tracer: Tracer | undefined
 
@@ -38,8 +47,9 @@ export class Tracing {
 
   /** Starts the span of a request. It is a child of the caller's span, if the headers name one. */
   begin(name: string, headerOf: HeaderOf, attributes: Attributes = {}): RequestSpan {
-    const parent = parentOf(headerOf)
     // The application may set up its SDK after the server has started.
+    if (this.#tracer === undefined && !hasRegistered()) return noSpan
+    const parent = parentOf(headerOf)
     const tracer = this.#tracer ?? registered('trace').getTracer('@goethe/server')
     const span = tracer.startSpan(name, { kind: SpanKind.SERVER, attributes }, parent)
     const own = trace.setSpan(parent, span)
@@ -60,7 +70,7 @@ export class Tracing {
 
 /** Runs work so that its spans are no children of the active one. */
 export function outsideOfSpans<Result>(work: () => Result): Result {
-  return registered('context').with(ROOT_CONTEXT, work)
+  return hasRegistered() ? registered('context').with(ROOT_CONTEXT, work) : work()
 }
 
 /**
