@@ -54,8 +54,9 @@ export class TopicDescriptions {
       if (first === undefined || (wasInOrder && lists.orderOf(topics) === 'ordered'))
         return description
       description.earliestTime = description.latestTime = undefined
-      const isWhole = (await this.#setTime(topic, first)) && (await this.#setTime(topic, last))
-      if (isWhole || attempt === attemptsMax) return description
+      const hasFirst = await this.#setTime(topic, first)
+      const hasLast = await this.#setTime(topic, last)
+      if ((hasFirst && hasLast) || attempt === attemptsMax) return description
       // The state of the topic has the trim only once its write has ended.
       await this.#store.written()
     }
