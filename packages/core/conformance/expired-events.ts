@@ -84,10 +84,13 @@ function floorTests({ test }: Suite): void {
     const source = await s.another(options)
     await source.log.setRetention(topic, retention)
     await appendAges(source, topic, [0, 101, 90])
-    s.clock.advance(15 * dayMs)
+    for (const { clock } of [source, s]) clock.advance(15 * dayMs)
     await copyLog(source.log, s.log)
     assertEqual(await namesOf(s.log, always), ['90', '0'])
+    const earliestOf = async ({ log }: Subject) => (await log.describe(topic)).earliestTime
+    assertEqual([await earliestOf(s), await earliestOf(source)], [ago(s, 105), ago(s, 15)])
     s.clock.advance(dayMs)
+    assertEqual(await earliestOf(s), await earliestOf(source))
     assertEqual(await namesOf(s.log, always), ['0'])
   })
 }
