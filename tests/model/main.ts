@@ -8,7 +8,7 @@ import { checked } from './check.js'
 import { makeFolder } from './disk/folder.js'
 import { startServer } from './postgres/server.js'
 import { contracts, guarantees, ofBuckets } from './promises.js'
-import { type SeedOptions, runSeed } from './seed.js'
+import { type Failure, type SeedOptions, runSeed } from './seed.js'
 import { Situations, situations } from './situations.js'
 import { type WayName, wayNames, wayOf } from './ways/index.js'
 
@@ -21,8 +21,6 @@ const help = `npm run model -- [options]
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
   --situations     prints how often the seeds have met each situation of situations.ts
-  --keep-traces DIR
-                   writes the trace of each failed seed into DIR, for the ways that do not repeat exactly
   --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
                    before, burst, crowds, deleteConditions, exists, expiry, idle, keepTags, keys,
                    letters, lists, neighbours, reload, replace, reports, times, waitingReaders,
@@ -32,11 +30,14 @@ const help = `npm run model -- [options]
   --checkout DIR   tests the packages of another installed clone`
 
 interface Report {
-  failure?: string
+  failure?: Failure
   checked: string[]
   counts: Situations['counts']
   cpuMs: number
 }
+
+/** Only so many failures of a run print an excerpt of their traces. */
+const excerptsMax = 2
 
 const text = { type: 'string' } as const
 const flag = { type: 'boolean', default: false } as const
@@ -51,7 +52,6 @@ const { values } = parseArgs({
     checkout: text,
     trace: flag,
     situations: flag,
-    'keep-traces': text,
     'damage-open-leveldb': flag,
     help: flag,
   },
@@ -73,10 +73,10 @@ function serve(): void {
   process.on('message', (options: SeedOptions) => {
     const before = process.cpuUsage()
     const met = new Situations()
-    void runSeed(options, met).then((failure) => {
+    void runSeed(options, met, () => broken).then((failure) => {
       const { user, system } = process.cpuUsage(before)
       process.send!({
-        failure: failure ?? broken,
+        failure,
         checked: [...checked],
         counts: met.counts,
         cpuMs: (user + system) / 1000,
@@ -100,6 +100,7 @@ async function runSeeds(): Promise<void> {
   const database = server?.address
   const reports: (Report & { way: WayName })[] = []
   let next = 0
+  let failures = 0
   const job = async (): Promise<void> => {
     let child: ChildProcess | undefined
     while (next < seeds.length) {
@@ -122,19 +123,11 @@ async function runSeeds(): Promise<void> {
         ],
       })
       const without = values.without?.split(',') ?? []
-      const { trace, 'keep-traces': keepTraces, 'damage-open-leveldb': damagesOpenLevelDb } = values
-      const report = await ask(child, {
-        seed,
-        way,
-        without,
-        trace,
-        keepTraces,
-        damagesOpenLevelDb,
-        database,
-      })
+      const { trace, 'damage-open-leveldb': damagesOpenLevelDb } = values
+      const report = await ask(child, { seed, way, without, trace, damagesOpenLevelDb, database })
       reports.push({ ...report, way })
       if (report.failure === undefined) continue
-      console.log(`Seed ${seed} fails on ${way}: ${report.failure}\n  ${commandFor(seed, way)}`)
+      printFailure(seed, way, report.failure, !trace && ++failures <= excerptsMax)
       // What a failed seed leaves running would disturb the next one.
       child.kill()
       child = undefined
@@ -149,13 +142,20 @@ async function ask(child: ChildProcess, options: SeedOptions): Promise<Report> {
   const answered = new AbortController()
   child.send(options)
   const ended = once(child, 'exit', answered).then((how) => {
-    return [
-      { failure: `The process has ended with ${how.join('')}`, checked: [], counts: {}, cpuMs: 0 },
-    ]
+    const failure = { message: `The process has ended with ${how.join('')}` }
+    return [{ failure, checked: [], counts: {}, cpuMs: 0 }]
   })
   const [report] = await Promise.race([once(child, 'message', answered), ended])
   answered.abort()
   return report as Report
+}
+
+function printFailure(seed: number, way: WayName, failure: Failure, hasExcerpt: boolean): void {
+  const { message, excerpt = [], tracePath } = failure
+  console.log(`Seed ${seed} fails on ${way}: ${message}`)
+  if (hasExcerpt) for (const line of excerpt) console.log(`    ${line}`)
+  if (tracePath !== undefined) console.log(`  The whole trace is in ${tracePath}`)
+  console.log(`  ${commandFor(seed, way)}`)
 }
 
 function summarize(reports: readonly (Report & { way: WayName })[], from: number): void {

@@ -1,6 +1,5 @@
 /** Sets up the world of a seed, keeps its time going, and catches whatever goes wrong in it. */
 import { once } from 'node:events'
-import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type { EventLogOptions } from '@goethe/core'
@@ -11,6 +10,7 @@ import { BrokenPromise, show } from './check.js'
 import { recentBytesMax, run } from './run.js'
 import type { Situations } from './situations.js'
 import { shrinkLimits } from './sizes.js'
+import { Trace } from './trace.js'
 import { type WayName, ways } from './ways/index.js'
 import type { Way } from './ways/way.js'
 import { World } from './world.js'
@@ -18,9 +18,8 @@ import { World } from './world.js'
 export interface SeedOptions {
   readonly seed: number
   readonly way: WayName
+  /** Prints the trace while the seed runs. */
   readonly trace: boolean
-  /** The folder for the trace of a failed seed. */
-  readonly keepTraces: string | undefined
   /** Names of operations to leave out. Also 'exists' and 'keepTags', which an earlier release refuses. */
   readonly without: readonly string[]
   readonly damagesOpenLevelDb: boolean
@@ -32,41 +31,45 @@ export interface SeedOptions {
 const turnsMax = 60_000
 const hangMs = 120_000
 
-type Trace = (...facts: unknown[]) => void
+/** The folder lies beside the bundle, because a run of the tests removes its temporary directory. */
+const tracesFolder = join(import.meta.dirname, 'traces')
 
-/** Resolves to what is wrong, if anything. */
+export interface Failure {
+  readonly message: string
+  /** The lines of the trace that most likely explain it. */
+  readonly excerpt?: readonly string[]
+  /** The file with the whole trace. */
+  readonly tracePath?: string
+}
+
+/** Resolves to what is wrong, if anything. `backgroundFailure` tells what has gone wrong outside the seed's calls. */
 export async function runSeed(
   options: SeedOptions,
   situations: Situations,
-): Promise<string | undefined> {
-  const { seed, way, keepTraces } = options
-  const lines: string[] = []
-  const trace: Trace = (...facts) => {
-    if (options.trace) console.log(show(facts))
-    if (keepTraces !== undefined) lines.push(show(facts))
-  }
-  const failure = await (way === 'bucket'
-    ? runBucketSeed(options, trace)
-    : runLogSeed({ ...options, way }, trace, situations))
-  if (failure !== undefined && keepTraces !== undefined) {
-    await mkdir(keepTraces, { recursive: true })
-    await writeFile(join(keepTraces, `${way}-${seed}.txt`), [...lines, failure, ''].join('\n'))
-  }
-  return failure
+  backgroundFailure: () => string | undefined,
+): Promise<Failure | undefined> {
+  const { seed, way } = options
+  const trace = new Trace(options.trace)
+  const running =
+    way === 'bucket'
+      ? runBucketSeed(options, trace)
+      : runLogSeed({ ...options, way }, trace, situations)
+  const message = (await running) ?? backgroundFailure()
+  if (message === undefined) return undefined
+  const excerpt = trace.excerptFor(message)
+  const tracePath = join(tracesFolder, `${way}-${seed}.txt`)
+  await trace.save(tracePath, message)
+  return { message, excerpt, tracePath }
 }
 
 async function runLogSeed(
   options: SeedOptions & { way: keyof typeof ways },
-  onTrace: Trace,
+  seedTrace: Trace,
   situations: Situations,
 ): Promise<string | undefined> {
   const random = new Random(options.seed)
   const clock = manualClock(options.way === 'memory' ? undefined : new Date())
-  let lastTraced: unknown[] = []
-  const trace = (...facts: unknown[]): void => {
-    lastTraced = facts
-    onTrace(...facts)
-  }
+  const trace = seedTrace.add
   const logOptions = (): EventLogOptions => {
     const sizes = {
       recentBytesMax: random.pick([0, 300, recentBytesMax]),
@@ -93,7 +96,7 @@ async function runLogSeed(
   const world: World = new World(random, clock, way, without, trace, over.signal, situations)
   const running = run(world, { ofOpenLevelDb: options.damagesOpenLevelDb }).then(() => way.close())
   try {
-    await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])
+    await Promise.race([running, keepTime(world, seedTrace), uncaught(over.signal)])
     return undefined
   } catch (error) {
     return error instanceof BrokenPromise ? error.message : show([error])
@@ -108,7 +111,7 @@ async function runBucketSeed(
 ): Promise<string | undefined> {
   shrinkLimits(seed)
   const over = new AbortController()
-  const running = runOnBucket(new Random(seed), trace, without)
+  const running = runOnBucket(new Random(seed), trace.add, without)
   const hanging = setTimeout(hangMs, 'The seed hangs', over)
   try {
     return (await Promise.race([running, hanging, uncaught(over.signal)])) ?? undefined
@@ -119,14 +122,15 @@ async function runBucketSeed(
   }
 }
 
-async function keepTime(world: World, lastTraced: () => unknown[]): Promise<never> {
+async function keepTime(world: World, trace: Trace): Promise<never> {
   for (let turn = 0; turn < turnsMax; turn++) {
     await world.turn()
     world.lastTurn = world.instant()
     world.clock.advance(1)
   }
-  const facts = [...[...world.running].flat(), 'after', ...lastTraced(), world.way.state ?? '']
-  throw new BrokenPromise(`The seed hangs in ${show(facts)}`)
+  const facts = [...[...world.running].flat(), 'after', trace.lastLine, world.way.state ?? '']
+  const resources = process.getActiveResourcesInfo()
+  throw new BrokenPromise(`The seed hangs in ${show([...facts, { resources }])}`)
 }
 
 async function uncaught(signal: AbortSignal): Promise<never> {

@@ -105,6 +105,7 @@ export class SegmentsWay implements Way {
   async #open(open: () => Promise<EventLog>): Promise<void> {
     this.#speed = simulateSpeed(this.options.random)
     this.log = await open()
+    this.options.trace('the log is open')
     this.#mustClose = true
   }
 
