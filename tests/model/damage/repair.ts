@@ -5,6 +5,7 @@ import * as store from '@goethe/store'
 import { check, checkEqual } from '../check.js'
 import { judgeContent } from '../history/answers.js'
 import { isBefore } from '../history/span.js'
+import { msOf } from '../history/times.js'
 import { verify } from '../operations/catalog.js'
 import type { Damageable } from '../ways/way.js'
 import type { Round, World } from '../world.js'
@@ -54,7 +55,6 @@ export async function repair(
   const isVague = report.unknown.length > 0
 
   const all = await world.log.read('*').toArray()
-  const isSaved = ({ redacted }: LogEvent): boolean => redacted?.lost !== true
   const saved = all.filter(isSaved)
   for (const event of all)
     check(promise, saved.includes(event) !== isListed(event), report, 'is wrong about', event)
@@ -70,18 +70,7 @@ export async function repair(
     )
     check(promise, isVague || !isBefore(event.removed, span), event, 'is back', report)
   }
-  if (world.hasTimes) {
-    // A placeholder has no known time, and a period jumps over one that stands in a row of late events.
-    const period = (
-      await world.log.read('*', { since: new Date(0), expired: true }).toArray()
-    ).filter(isSaved)
-    const sorted = saved.toSorted((one, other) => +one.time - +other.time)
-    for (let at = 0; at < Math.max(period.length, sorted.length); at++) {
-      const [found, right] = [period[at], sorted[at]]
-      const isSame = found?.id === right?.id
-      check('Events keep their time', isSame, 'a repaired period has', found, 'instead of', right)
-    }
-  }
+  if (world.hasTimes) await judgePeriod(world.log, all)
   if (records !== undefined && (looksWhole || (!isVague && report.changes.length === 0)))
     checkEqual(
       promise,
@@ -90,4 +79,26 @@ export async function repair(
       records,
     )
   return report.lost
+}
+
+/** A period jumps over a run of events that are out of order, and so it may leave out a placeholder within one. */
+async function judgePeriod(log: EventLogApi, all: readonly LogEvent[]): Promise<void> {
+  const period = await log.read('*', { since: new Date(0), expired: true }).toArray()
+  const ids = new Set(period.map(({ id }) => id))
+  const isOutOfOrder = (event: LogEvent | undefined): boolean =>
+    event !== undefined && event.time.getTime() !== msOf(event.id)
+  const isDue = (event: LogEvent, at: number): boolean => {
+    if (isSaved(event) || ids.has(event.id)) return true
+    return ![all.slice(0, at).findLast(isSaved), all.slice(at).find(isSaved)].every(isOutOfOrder)
+  }
+  const sorted = all.filter(isDue).sort((one, other) => +one.time - +other.time)
+  for (let at = 0; at < Math.max(period.length, sorted.length); at++) {
+    const [found, right] = [period[at], sorted[at]]
+    const isSame = found?.id === right?.id
+    check('Events keep their time', isSame, 'a repaired period has', found, 'instead of', right)
+  }
+}
+
+function isSaved({ redacted }: LogEvent): boolean {
+  return redacted?.lost !== true
 }

@@ -11,6 +11,7 @@ import { check, checkEqual } from '../check.js'
 import { judgeRead } from '../history/answers.js'
 import { judgeBytes } from '../history/secrets.js'
 import { isBefore } from '../history/span.js'
+import { msOf } from '../history/times.js'
 import type { Copy } from '../ways/way.js'
 import { type World, orCode } from '../world.js'
 import { verify } from './catalog.js'
@@ -64,11 +65,11 @@ export class Backups {
   async replaceLog(): Promise<void> {
     const { way } = this.world
     await way.reopen()
-    const before = await stateOf(this.#log)
+    const before = await this.#stateOf(this.#log)
     const { bytes } = await this.#export(0n)
     await way.reopen('empty')
     await this.#log.importFrom(this.#inPieces(bytes))
-    this.#compare('the restored log', await stateOf(this.#log), before)
+    this.#compare('the restored log', await this.#stateOf(this.#log), before)
     await this.#dropCopy()
   }
 
@@ -77,7 +78,7 @@ export class Backups {
     if (this.#copy === undefined) return
     const copy = await this.backUp()
     for (const log of this.#copies) {
-      this.#compare('the copy', await stateOf(log), await stateOf(this.#log))
+      this.#compare('the copy', await this.#stateOf(log), await this.#stateOf(this.#log))
       await verify(log)
     }
     await copy.close()
@@ -85,10 +86,25 @@ export class Backups {
     await this.#dropCopy()
   }
 
+  async #stateOf(log: EventLogApi): Promise<State> {
+    const { trace } = this.world
+    const names = await log.topics()
+    trace('describe', names)
+    const topics = await Promise.all(names.map((topic) => log.describe(topic)))
+    trace('list the scheduled events and the cursors')
+    // An earlier release has no scheduled events.
+    const waiting = (await log.scheduled?.('*')) ?? []
+    return { topics, waiting, cursors: await log.cursors() }
+  }
+
   #compare(what: string, copy: State, source: State): void {
-    const isTranslated = this.world.way.openCopy !== undefined
+    const { way, latestTime } = this.world
+    const isTranslated = way.openCopy !== undefined
+    // The members of a cluster have the clock of the machine.
+    const latestMs = Math.max(msOf(latestTime), way.members ? Date.now() : 0)
+    const both = [...copy.topics, ...source.topics]
     const comparable = ({ topics, cursors, waiting }: State): unknown[] => [
-      ...topics.map(withoutAgeingTimes),
+      ...topics.map((topic) => withoutExpiredTimes(topic, both, latestMs)),
       ...cursors.map((cursor) => (isTranslated ? portable(cursor, source) : cursor)),
       ...waiting,
     ]
@@ -164,17 +180,21 @@ interface State {
   readonly waiting: readonly unknown[]
 }
 
-async function stateOf(log: EventLogApi): Promise<State> {
-  const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
-  // An earlier release has no scheduled events.
-  const waiting = (await log.scheduled?.('*')) ?? []
-  return { topics, waiting, cursors: await log.cursors() }
-}
-
-/** The span of times leaves out what exceeds an age, but restored events do not age until the restore. */
-function withoutAgeingTimes(topic: TopicDescription): TopicDescription {
-  if (topic.retention?.ageMs === undefined) return topic
-  return { ...plain(topic), earliestTime: undefined, latestTime: undefined }
+/**
+ * The span of times leaves out what exceeds an age, but a restored log ignores the age of its backup for a day. So the
+ * two logs may differ in an end of the span that is too old in one of them.
+ */
+function withoutExpiredTimes(
+  described: TopicDescription,
+  ofBothLogs: readonly TopicDescription[],
+  latestMs: number,
+): TopicDescription {
+  const expiredMs = latestMs - (described.retention?.ageMs ?? Infinity)
+  const own = ofBothLogs.filter(({ topic }) => topic === described.topic)
+  const kept = plain(described)
+  for (const end of ['earliestTime', 'latestTime'] as const)
+    if (own.some((one) => Number(one[end]) <= expiredMs)) kept[end] = undefined
+  return kept
 }
 
 function plain<T>(value: T): T {

@@ -1,14 +1,14 @@
 /** Calls that describe the log. */
-import type { EventLogApi, TopicDescription } from '@goethe/core'
+import type { EventLogApi, EventPlace, TopicDescription } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic } from '../choices.js'
 import { dueTopic, recurringTopic } from '../history/scheduled-event.js'
 import { judgeCount } from '../history/answers.js'
-import type { History } from '../history/history.js'
+import type { Change, History } from '../history/history.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
 import { type StoredEvent, selects } from '../history/stored-event.js'
-import { compareTime } from '../history/times.js'
-import { type Round, type World, orCode } from '../world.js'
+import { compareTime, msOf } from '../history/times.js'
+import { type World, orCode } from '../world.js'
 
 const promise = 'Counts equal the events'
 
@@ -31,13 +31,27 @@ export async function listTopics(world: World): Promise<void> {
 }
 
 export async function describe(world: World, topic = world.choose.topic()): Promise<void> {
-  const { round } = world
+  const { history, round } = world
+  let removals: Change[] = []
   await world.ask(
     ['describe', { topic }],
-    () => orCode(world.log.describe(topic), 'GOETHE_TOPIC_NOT_FOUND'),
+    async () => {
+      const answer = await orCode(world.log.describe(topic), 'GOETHE_TOPIC_NOT_FOUND')
+      removals = [...history.removals]
+      return answer
+    },
     (answer, span) => {
-      judgeExistence(world.history, topic, typeof answer !== 'string', span)
-      if (typeof answer !== 'string') judgeDescription(world, round, answer, span)
+      judgeExistence(history, topic, typeof answer !== 'string', span)
+      if (typeof answer === 'string') return
+      // A removal whose write has failed may hide events that the log has again after it opens.
+      const failed = removals.filter((one) => one.span.ended === Infinity)
+      const mayBeUnreadable = (event: StoredEvent): boolean =>
+        round.isDamaged ||
+        mayBeBefore(event.removed, span) ||
+        failed.some((one) => one.mayReach(event))
+      for (const place of [answer.first, answer.last])
+        if (place !== undefined) judgeTimeOf(history, place, span, mayBeUnreadable)
+      judgeDescription(history, answer, span, mayBeUnreadable)
     },
   )
 }
@@ -58,11 +72,25 @@ export function judgeExistence(history: History, topic: string, exists: boolean,
   check(promise, isRight, { topic, exists }, span)
 }
 
+/** Of an event that it cannot read, the log knows only the id. */
+function judgeTimeOf(
+  history: History,
+  place: EventPlace,
+  span: Span,
+  mayBeUnreadable: (event: StoredEvent) => boolean,
+): void {
+  const event = history.events.find(({ id }) => id === place.id)
+  if (event?.timeMs === undefined) return
+  const ms = place.time.getTime()
+  const isRight = ms === event.timeMs || (ms === msOf(event.id) && mayBeUnreadable(event))
+  check('Events keep their time', isRight, 'describe', span, 'gives the time', ms, 'to', event)
+}
+
 function judgeDescription(
-  { history }: World,
-  round: Round,
+  history: History,
   answer: TopicDescription,
   span: Span,
+  mayBeUnreadable: (event: StoredEvent) => boolean,
 ): void {
   const { topic, first, last, count, bytes } = answer
   const events = history.of(topic)
@@ -78,15 +106,7 @@ function judgeDescription(
     [first?.id, first?.sequence, last.id, last.sequence, bytes],
     [left[0]?.id, left[0]?.sequence, newest.id, newest.sequence, bytesOf(left, span)],
   )
-  // The log knows only the id of an event that is damaged, or that a failed write has hidden.
-  if (round.isDamaged || round.hasLostFile || round.isInterrupted) return
-  for (const [place, event] of [
-    [first, left[0]],
-    [last, left.at(-1)],
-  ] as const) {
-    if (event?.timeMs !== undefined)
-      checkEqual('Events keep their time', { describe: event }, place!.time.getTime(), event.timeMs)
-  }
+  if (left.some(mayBeUnreadable)) return
   const times = left.map(({ timeMs }) => timeMs)
   if (!times.every((time) => time !== undefined)) return
   if (left.some((event) => history.mayHaveExpired(event, span))) return

@@ -1,5 +1,11 @@
 /** Trims, retention and redactions. The history checks their effects. */
-import type { EventQuery, Retention, TopicSelector, TrimResult } from '@goethe/core'
+import {
+  type EventQuery,
+  type Retention,
+  type TopicSelector,
+  type TrimResult,
+  isGoetheError,
+} from '@goethe/core'
 import { check } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import { compare } from '../history/answers.js'
@@ -75,7 +81,11 @@ export class Removals {
         return result !== undefined && (!mayStop || event.sequence <= result.throughSequence)
       },
     })
+    const isAwaitedByClose = world.log === world.way.embedded && !round.hasFault
     const call = world.log.trim(topic, { before }).catch((error: Error) => {
+      const isCutOff =
+        isAwaitedByClose && !round.hasOtherDirectory && isGoetheError(error, 'GOETHE_CLOSED')
+      check('A refusal has a reason', !isCutOff, 'closing has not waited for the trim', span)
       const isFuture = before instanceof Date && error.message.includes('future')
       const isBeyond = typeof before === 'number' && error.message.includes('is beyond the end')
       if (!isFuture && !isBeyond) throw error
