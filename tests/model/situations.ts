@@ -26,6 +26,7 @@ const ofCalls = [
   'a fault meets a backfill',
   'a batch skips some of its events',
   'a fault meets a batch with keys',
+  'a read rejects because a trim overtakes it',
   'a period has another order than the log',
   'a trim by time leaves old events behind a younger one',
 ] as const

@@ -137,7 +137,7 @@ function idOf(place: Place | undefined): bigint | undefined {
 }
 
 /** Undefined if a removal leaves open where in the order of time the read begins or ends. */
-function rangeOf(history: History, question: Question, span: Span): Range | undefined {
+export function rangeOf(history: History, question: Question, span: Span): Range | undefined {
   const { topics, since, until, from, to, reverse, behind } = question
   if (startsAtTime(question)) {
     const [low, latestStart] = startsOf(history.events, topics, from as Date, span)

@@ -11,6 +11,7 @@ import {
 import type { StoredEvent } from '../history/stored-event.js'
 import { compareTime, startsOf } from '../history/times.js'
 import { type World, orCode } from '../world.js'
+import { Reading } from './reading.js'
 
 export async function readSome(world: World): Promise<void> {
   const { random, choose } = world
@@ -86,14 +87,14 @@ export async function load(world: World): Promise<void> {
 }
 
 export async function loadAll(world: World, topic: string, match?: EventQuery): Promise<void> {
-  await read(world, { topics: topic, match }, (reader) => reader.toArray())
+  await read(world, { topics: topic, match }, (reading, reader) => reading.toArray(reader))
 }
 
-/** Resolves to no events if a period refuses its place. */
+/** Resolves to no events if a period refuses its place, and to the first ones if a trim makes the read reject. */
 export async function read(
   world: World,
   question: Question,
-  take = (reader: EventReader): Promise<LogEvent[]> => collect(world, reader),
+  take = (reading: Reading, reader: EventReader): Promise<void> => collect(world, reading, reader),
 ): Promise<LogEvent[]> {
   const promise = 'A query equals a filter'
   const { topics, behind, ...options } = question
@@ -111,33 +112,36 @@ export async function read(
   // A live read must end with the same answer if any topic has an event at or beyond its end.
   const isPassed = typeof to === 'bigint' && world.history.present.some(({ id }) => id >= to)
   const follow = isPassed && !reverse && from === undefined
-  // The judge allows for the events that a trim takes during the read.
-  const skips = knowsSkipTrimmed(world) && { skipTrimmed: true }
+  // The moment decides, because a further random number would change all seeds.
+  const knowsOption = knowsSkipTrimmed(world)
+  const skipTrimmed = knowsOption && world.instant().moment % 3 === 0
+  const reading = new Reading(world, knowsOption && !skipTrimmed)
+  const all = { follow, ...asked, ...page, ...(skipTrimmed && { skipTrimmed }) }
   const answer = await world.ask(
-    ['read', question],
+    ['read', skipTrimmed ? { ...question, skipTrimmed } : question],
     () =>
       orCode(
-        take(world.log.read(topics, { follow, ...asked, ...page, ...skips })),
+        take(reading, world.log.read(topics, all)).then(() => reading.events),
         'GOETHE_CONFLICT',
       ),
     (events, span) => {
       const judged = { ...question, follow }
-      if (typeof events !== 'string') return judgeRead(promise, world.history, judged, events, span)
-      check('A refusal has a reason', mayLackPlace(world.history, judged, span), judged, span)
+      if (typeof events === 'string') {
+        check('A refusal has a reason', mayLackPlace(world.history, judged, span), judged, span)
+        return
+      }
+      const upToEnd = reading.missed ? { ...judged, limit: events.length } : judged
+      judgeRead(promise, world.history, upToEnd, events, span)
+      reading.judge(judged, span)
     },
   )
   return typeof answer === 'string' ? [] : answer
 }
 
 /** Reads all events at once, or slowly. */
-async function collect(world: World, reader: EventReader): Promise<LogEvent[]> {
-  if (world.random.chance(0.5)) return reader.toArray()
-  const events: LogEvent[] = []
-  for await (const some of world.random.pick([reader, reader.batches()])) {
-    events.push(...[some].flat())
-    await world.pause(0.3)
-  }
-  return events
+function collect(world: World, reading: Reading, reader: EventReader): Promise<void> {
+  if (world.random.chance(0.5)) return reading.toArray(reader)
+  return reading.loop(world.random.pick([reader, reader.batches()]), () => world.pause(0.3))
 }
 
 export async function seek(world: World): Promise<void> {
@@ -182,7 +186,8 @@ export async function follow(world: World): Promise<void> {
   const question = { topics, match, from, since, follow: true }
   const span = world.begin('follow', question)
   await world.way.catchUp?.()
-  const skipTrimmed = knowsSkipTrimmed(world) && world.random.chance(0.5)
+  const knowsOption = knowsSkipTrimmed(world)
+  const skipTrimmed = knowsOption && world.random.chance(0.5)
   const reader = world.log.read(topics, {
     match,
     from,
@@ -190,27 +195,9 @@ export async function follow(world: World): Promise<void> {
     follow: true,
     ...(skipTrimmed && { skipTrimmed }),
   })
-  let isOvertaken = false
-  const events: LogEvent[] = []
-  const reading = world.attempt('follow', async () => {
-    try {
-      for await (const event of reader) {
-        events.push(event)
-        await world.pause(0.2)
-      }
-    } catch (error) {
-      const { topic, firstSequence } =
-        (error as { details?: Record<string, unknown> }).details ?? {}
-      isOvertaken = !skipTrimmed && String(error).includes('This read has missed')
-      if (!isOvertaken) throw error
-      // Only the sequences tell which event it was.
-      const suspects = history.events.filter(
-        (event) => event.topic === topic && event.sequence === (firstSequence ?? event.sequence),
-      )
-      const hasAll = suspects.length > 0 && suspects.every((event) => event.staysIn(question, span))
-      if (hasAll && !history.mayBeDeleted(topics, span)) throw error
-    }
-  })
+  const reading = new Reading(world, knowsOption && !skipTrimmed)
+  const { events } = reading
+  const looping = world.attempt('follow', () => reading.loop(reader, () => world.pause(0.2)))
   round.stops.push(async () => round.isInterrupted && reader.close())
   round.judges.push(async () => {
     const start = startsAtTime(question)
@@ -224,12 +211,14 @@ export async function follow(world: World): Promise<void> {
     const isMoved = typeof from === 'number' && history.mayBeDeleted(topics, span)
     if (last !== undefined && !round.isInterrupted && !isMoved) {
       const what = `live reader ${span.begun} has event ${last.id}`
-      await world.until(what, () => isOvertaken || events.some(({ id }) => id >= last.id))
+      await world.until(what, () => !!reading.missed || events.some(({ id }) => id >= last.id))
     }
     await reader.close()
-    await world.end(span, reading)
+    await world.end(span, looping)
     const promise = round.hasLostConnections ? 'Streams continue' : 'No gap, no duplicate'
-    judgeRead(promise, history, { ...question, limit: events.length }, events, span)
+    const upToEnd = { ...question, limit: events.length }
+    judgeRead(promise, history, upToEnd, events, span)
+    reading.judge(reading.missed ? question : upToEnd, span)
   })
 }
 

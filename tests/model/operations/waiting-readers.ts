@@ -26,7 +26,7 @@ export async function waitThroughTrims(world: World, trim: () => Promise<void>):
   for (const [topic, resume] of loops) {
     const got = await resume()
     const due = present.filter((event) => event.topic === topic)
-    // A client reads in several requests, so it may skip trimmed events.
+    // A client reads in several requests, so a trim may overtake it.
     const isWhole = got.length === due.length || way.log !== way.embedded
     check('No gap, no duplicate', isWhole, 'a waiting reader gets', got.length, 'of', due)
   }
@@ -52,11 +52,9 @@ export async function waitThroughCalls(world: World, calls: () => Promise<void>)
 function startReader(world: World, question: Question): Promise<Resume<LogEvent[]>> {
   const waitsAt = world.random.int(1, 4)
   return untilWaiting((wait) =>
-    read(world, question, async (reader) => {
-      const events: LogEvent[] = []
-      for await (const event of reader) if (events.push(event) === waitsAt) await wait()
-      return events
-    }),
+    read(world, question, (reading, reader) =>
+      reading.loop(reader, () => (reading.events.length === waitsAt ? wait() : undefined)),
+    ),
   )
 }
 
