@@ -74,6 +74,97 @@ describe.skipIf(!hasPostgres)('workers that wait for events', () => {
     expect((await next).event.sequence).toBe(2)
   })
 
+  /** A worker that holds one job and rests until the next. */
+  async function busyWorker(topic: string) {
+    const pool = faultyPool(database.pool)
+    const opened = await open(pool)
+    const { log, untilRests } = opened
+    await log.append(topic, job)
+    const consumer = log.consumer(topic, 'worker', { match: { types: ['Job'] } })
+    const held = await nextOf(consumer)
+    const next = ask(consumer)
+    await untilRests(1)
+    /** Holds back the answers to the statements with this text, or the statements themselves. `reached` tells of the first. */
+    function holdAnswers(part: string, isSent = true) {
+      const [reached, resumed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+      pool.intercept = async (text, run) => {
+        if (!text.includes(part)) return run()
+        const answer = isSent ? await run() : undefined
+        reached.resolve()
+        await resumed.promise
+        return answer ?? run()
+      }
+      return { reached: reached.promise, resume: resumed.resolve }
+    }
+    return { ...opened, pool, held, next, holdAnswers }
+  }
+
+  test('store an ack with the call that leases what their process is appending', async () => {
+    const { log, count, held, next } = await busyWorker('chained')
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+    await Promise.all([held.ack(), log.append('chained', job), next]).finally(vi.useRealTimers)
+    expect(count('consume')).toBe(2)
+  })
+
+  test('store an ack although that append hangs', async () => {
+    const { log, held, next, holdAnswers } = await busyWorker('hanging')
+    const { resume } = holdAnswers('.append(', false)
+    const appended = log.append('hanging', job)
+    await held.ack()
+    resume()
+    expect((await next).event.id).toBe((await appended).lastId)
+  })
+
+  test('store an ack as soon as that append is refused', async () => {
+    const { log, count, held } = await busyWorker('refused')
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+    const appended = log.append('refused', job, { unless: { match: { types: ['Job'] } } })
+    const outcomes = await Promise.allSettled([held.ack(), appended]).finally(vi.useRealTimers)
+    expect(outcomes).toMatchObject([
+      { status: 'fulfilled' },
+      { reason: { code: 'GOETHE_CONFLICT' } },
+    ])
+    expect(count('consume')).toBe(2)
+  })
+
+  test('store an ack at once beside an append of events that they do not want', async () => {
+    const { log, count, held, holdAnswers } = await busyWorker('unwanted')
+    const { resume } = holdAnswers('.append(')
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+    const appended = log.append('unwanted', { ...job, type: 'Other' })
+    await held.ack().finally(vi.useRealTimers)
+    expect(count('consume')).toBe(2)
+    resume()
+    await appended
+  })
+
+  test('need no poll for an event that their process has appended during a call', async () => {
+    const { log, pool, held, next, holdAnswers } = await busyWorker('overlapped')
+    const { reached, resume } = holdAnswers('.change(')
+    const acked = held.ack()
+    await reached
+    await log.append('overlapped', job)
+    const { length } = pool.statements
+    resume()
+    await Promise.all([acked, next])
+    expect(pool.statements[length]).toContain('.change(')
+  })
+
+  test('call only once for such an event if the database has lost it', async () => {
+    const { log, count, held, holdAnswers } = await busyWorker('lost')
+    const { reached, resume } = holdAnswers('.change(')
+    const acked = held.ack()
+    await reached
+    const { lastId } = await log.append('lost', job)
+    for (const table of ['stored_events', 'tags', 'marks'])
+      await database.pool.query(`delete from ${schema}.${table} where id = ${lastId}`)
+    const waits = vi.spyOn(WakeUps.prototype, 'untilWoken')
+    resume()
+    await acked
+    await vi.waitUntil(() => waits.mock.calls.length > 0, patiently)
+    expect(count('consume')).toBe(3)
+  })
+
   test('share one heartbeat, also with a limit or a delayed retry', async () => {
     const { log, count, beat, untilRests } = await open()
     await log.append('retried', job)
