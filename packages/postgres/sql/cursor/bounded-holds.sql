@@ -56,7 +56,7 @@ declare
   c goethe.cursors;
   held_id bigint;
 begin
-  if bound_id >= last_id then return; end if;
+  if greatest(bound_id, (scanned->'finishedId')::bigint) >= last_id then return; end if;
   for c in select * from goethe.bounded_holders_of(of_topic) loop
     held_id := goethe.first_held(c, of_topic, bound_id, last_id, scanned);
     continue when held_id is null or held_id > through_id;

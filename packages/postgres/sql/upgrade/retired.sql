@@ -23,3 +23,7 @@ $$;
 create function goethe.count_skipped_letters(request jsonb) returns jsonb language sql stable as $$
   select null::jsonb
 $$;
+
+create function goethe.weight_of_trim(request jsonb) returns numeric language sql immutable as $$
+  select 1.0
+$$;
