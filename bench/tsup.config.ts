@@ -12,6 +12,7 @@ export default defineConfig({
     'command-process': 'postgres/command-process.ts',
     'service-process': 'postgres/service/service-process.ts',
     'usage-probe': 'files/usage-probe.ts',
+    'directory-owner': 'calls/directory-owner.ts',
     'file-sender': 'cluster/file-sender.ts',
   },
   format: 'esm',

@@ -2,7 +2,7 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { eachInFlight } from '../events/in-flight'
 import { shopOn } from '../everyday/shops'
-import { rateOf } from '../src/measure'
+import { measureRate } from '../src/measure'
 import type { Contestant, Scenario } from '../src/scenario'
 import { placeOf } from './distant-bucket'
 
@@ -17,7 +17,7 @@ const put: Contestant = {
     const bytes = randomBytes(700)
     const send = (count: number) => eachInFlight(count, 1, () => bucket.put(randomUUID(), bytes))
     await send(3)
-    return { rate: await rateOf(uploads, () => send(uploads)) }
+    return measureRate(uploads, () => send(uploads))
   },
 }
 const lone = appending('one append at a time', 1)
@@ -46,9 +46,9 @@ function appending(name: string, inFlight: number): Contestant {
       const append = (times: number) =>
         eachInFlight(times * inFlight, inFlight, async () => shop.append(order++, 0))
       await append(5)
-      const rate = await rateOf(uploads * inFlight, () => append(uploads))
+      const sample = await measureRate(uploads * inFlight, () => append(uploads))
       await shop.close()
-      return { rate }
+      return sample
     },
   }
 }

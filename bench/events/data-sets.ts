@@ -6,7 +6,7 @@ import { batchSize, payloadBatches } from '../src/payloads'
 import type { DataSet, Scale } from '../src/scenario'
 import { eachInFlight } from './in-flight'
 import { taggedBatches } from './tagged-events'
-import { backgroundWork } from '../src/measure'
+import { backgroundWork } from '../src/rest'
 
 export const plainTopic = 'orders'
 export const taggedTopic = 'tagged orders'

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Durability } from '../src/durability'
-import { backgroundWork } from '../src/measure'
+import { backgroundWork } from '../src/rest'
 import type { DataSet, Scale } from '../src/scenario'
 import { byTag, byTopic, type ShopKind, table } from './shops'
 

@@ -1,7 +1,8 @@
 /** What a shop asks of the disk: space, writes, an opening, and reads that miss the page cache. */
 import { eachInFlight } from '../events/in-flight'
 import { lapsInRound } from '../src/laps'
-import { backgroundWork, rateOf } from '../src/measure'
+import { rateOf } from '../src/measure'
+import { backgroundWork } from '../src/rest'
 import { diskTraffic } from '../src/process-usage'
 import type { Contestant, Sample, Scenario } from '../src/scenario'
 import { diskBytes, dropFromPageCache, loadIntoPageCache } from '../src/store-files'

@@ -1,3 +1,5 @@
+import { alternateLaps } from '../src/laps'
+import type { Lap } from '../src/meter'
 import type { Run, Sample } from '../src/scenario'
 import { sizesOf } from './sizes'
 
@@ -6,18 +8,12 @@ import { sizesOf } from './sizes'
  * have a duration instead of a count, because the rates of the contestants are far apart.
  */
 export async function timedLaps(
-  { scale, pause }: Run,
-  lap: (durationMs: number) => Promise<Sample>,
+  run: Run,
+  lap: (durationMs: number) => Promise<Lap>,
 ): Promise<Sample[]> {
-  const { warmUpMs, lapMs, laps } = sizesOf(scale)
+  const { warmUpMs, lapMs, laps } = sizesOf(run.scale)
   await lap(warmUpMs)
-  const samples: Sample[] = []
-  await pause()
-  while (samples.length < laps) {
-    samples.push(await lap(lapMs))
-    await pause()
-  }
-  return samples
+  return alternateLaps(run, laps, () => lap(lapMs))
 }
 
 export interface Calls {

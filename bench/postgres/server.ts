@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { startPostgreSql } from '../events/postgresql-server'
 import { slowSync } from '../everyday/slow-sync'
 import { freePort, startServer } from '../server/server-process'
+import { sharedServerVariable } from '../src/meter'
 import { runCommand } from '../src/run-command'
 import type { Scenario } from '../src/scenario'
 import { serverVariable } from './database'
@@ -30,6 +31,7 @@ export async function serve(
     : {}
   const server = await startPostgreSql(folder, preloaded)
   process.env[serverVariable] = server.url
+  process.env[sharedServerVariable] = String(server.pid)
   if (!needsDelays && !environments.has(withDistance)) return () => server.stop()
 
   const program = resolve(directory, 'delay-proxy')

@@ -2,7 +2,7 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ownPackages } from '../src/earlier-version'
-import { backgroundWork } from '../src/measure'
+import { backgroundWork } from '../src/rest'
 import type { DataSet, Scale } from '../src/scenario'
 import { inLog } from './goethe'
 import { inSqlite } from './sqlite'

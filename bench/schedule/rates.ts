@@ -1,6 +1,7 @@
 import { mustEqual } from '../src/measure'
+import { measureOnce } from '../src/meter'
 import type { Run, Sample, Scenario } from '../src/scenario'
-import { timedCalls } from '../server/timed-calls'
+import { measureCalls, timedCalls } from '../server/timed-calls'
 import {
   type Reminder,
   type Scheduler,
@@ -70,9 +71,9 @@ async function scheduleForLater(scheduler: Scheduler, { scale, verify }: Run): P
   let count = 0
   const schedule = () => scheduler.schedule(reminder(count++, dayMs), dayMs)
   await timedCalls(schedule, inFlight, scale.durationMs(1500))
-  const { perSecond } = await timedCalls(schedule, inFlight, scale.durationMs(3000))
+  const { sample } = await measureCalls(schedule, inFlight, scale.durationMs(3000))
   if (verify) mustEqual('Waiting reminders', await scheduler.countWaiting(), count)
-  return { rate: perSecond }
+  return sample
 }
 
 /** The time runs from the first call to the last handled reminder, so it includes one delay. */
@@ -95,7 +96,8 @@ async function scheduleAndHandle(scheduler: Scheduler, { scale }: Run): Promise<
     return (more / (performance.now() - start)) * 1000
   }
   await rateWith(scale.events(4000))
-  const rate = await rateWith(scale.events(16_000))
+  const more = scale.events(16_000)
+  const sample = await measureOnce(async () => ({ count: more, rate: await rateWith(more) }))
   mustEqual('Reminders that came early or twice', faults, 0)
-  return { rate }
+  return sample
 }

@@ -1,7 +1,8 @@
 import type { EventLog } from '@goethe/core'
 import type { Contestant, Run, Scenario } from '../src/scenario'
 import { openLog } from '../src/stores/goethe'
-import { backgroundWork, cpuMsSince } from '../src/measure'
+import { cpuMsSince } from '../src/measure'
+import { backgroundWork } from '../src/rest'
 import { median } from '../src/statistics'
 import { PastClock } from '../src/past-clock'
 

@@ -24,7 +24,7 @@ ${suites.map(({ name, description }) => `  ${name.padEnd(20)}${description}`).jo
 
   --quick             fewer events and rounds, for a first impression
   --only <names>      only these scenarios, separated by commas; * stands for any text; --list shows them
-  --rounds <n>        how often each contestant takes its turn (5; with --quick 3; in postgres, removal and workflows 1)
+  --rounds <n>        how often each contestant takes its turn (5; with --quick 3; in calls, postgres, removal and workflows 1)
   --directory <path>  where to make the stores (the system's temporary directory)
   --earlier <path>    a built checkout of an earlier version, for the suites ${comparingSuites.join(', ')}
   --cpu-prof          write CPU profiles of the last round to bench/results/profiles

@@ -1,9 +1,10 @@
 import { setTimeout } from 'node:timers/promises'
 import { cpuMsSince } from './measure'
+import { type Lap, Meter } from './meter'
+import { untilRest } from './rest'
 import type { Run, Sample } from './scenario'
 
 export const lapsInRound = 10
-export const cpuTime = 'CPU µs each'
 
 const quietMs = 10
 const maxQuietChecks = 30
@@ -12,29 +13,39 @@ const maxQuietChecks = 30
  * Measures short laps, each of which processes `count` items. The other contestants run a lap in
  * between, so all of them meet the machine at nearly the same speed.
  */
-export async function measureLaps(
-  { pause }: Run,
+export function measureLaps(
+  run: Run,
   count: number,
   work: (lap: number) => Promise<Sample['metrics'] | void>,
   laps = lapsInRound,
 ): Promise<Sample[]> {
-  const samples: Sample[] = []
-  await quiet()
-  await pause()
-  const before = process.cpuUsage()
-  for (let lap = 0; lap < laps; lap++) {
+  async function lap(number: number): Promise<Lap> {
     const start = performance.now()
-    const metrics = (await work(lap)) ?? {}
-    samples.push({ rate: (count / (performance.now() - start)) * 1000, metrics })
-    await quiet()
-    await pause()
+    const metrics = (await work(number)) ?? {}
+    return { count, rate: (count / (performance.now() - start)) * 1000, metrics }
   }
-  // This includes the background work between the laps, which the rates miss.
-  const microseconds = (cpuMsSince(before) * 1000) / (count * laps)
-  return samples.map(({ rate, metrics }) => ({
-    rate,
-    metrics: { ...metrics, [cpuTime]: microseconds },
-  }))
+  return alternateLaps(run, laps, lap, quiet)
+}
+
+/** Runs laps that take their own rates, in turn with those of the other contestants. */
+export async function alternateLaps(
+  { pause }: Run,
+  laps: number,
+  lap: (number: number) => Promise<Lap>,
+  afterLap?: () => Promise<void>,
+): Promise<Sample[]> {
+  // The laps must not pay for what the warm-up has postponed.
+  await untilRest()
+  await pause()
+  const meter = new Meter()
+  for (let number = 0; number < laps; number++) {
+    if (number > 0) await pause()
+    await meter.measure(() => lap(number))
+    await afterLap?.()
+  }
+  // The count ends with this store's work, however long the others take.
+  const [samples] = await Promise.all([meter.samplesAtRest(), pause()])
+  return samples
 }
 
 /** Waits for background work, which would slow down the next contestant. */

@@ -59,8 +59,7 @@ async function bench(options: Arguments) {
       settings,
     )
     const verdicts = comparisons.flatMap(judge)
-    print('')
-    verdictLines(suite.scenarios, verdicts).forEach(print)
+    if (verdicts.length > 0) ['', ...verdictLines(suite.scenarios, verdicts)].forEach(print)
     const { results } = suite
     const path = join(resultsPath, results.json)
     await writeResults(path, { settings, versions, comparisons, verdicts })

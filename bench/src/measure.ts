@@ -1,9 +1,20 @@
-import { setTimeout } from 'node:timers/promises'
+import { uncounted } from './cpu-time'
+import { measureOnce } from './meter'
+import type { Sample } from './scenario'
+
+/** Like `rateOf`, and adds the CPU time until the store is at rest. */
+export function measureRate(count: number, work: () => Promise<unknown>): Promise<Sample> {
+  return measureOnce(async () => ({ count, rate: await rateOf(count, work) }))
+}
+
+export function withMetrics(sample: Sample, metrics: Sample['metrics']): Sample {
+  return { ...sample, metrics: { ...metrics, ...sample.metrics } }
+}
 
 /** Runs `work` once, and resolves with the rate per second at which it processed `count` items. */
 export async function rateOf(count: number, work: () => Promise<unknown>): Promise<number> {
   // Collects the garbage of the warm-up before the measurement starts.
-  globalThis.gc?.()
+  uncounted(() => globalThis.gc?.())
   const start = performance.now()
   await work()
   return (count / (performance.now() - start)) * 1000
@@ -13,17 +24,6 @@ export async function rateOf(count: number, work: () => Promise<unknown>): Promi
 export function mustEqual<T>(what: string, actual: T, expected: T): void {
   if (actual !== expected) {
     throw new Error(`${what}: expected ${String(expected)}, found ${String(actual)}`)
-  }
-}
-
-/** Resolves when the log has ended its background work: this process then uses hardly any CPU time. */
-export async function backgroundWork(): Promise<void> {
-  // The profiler takes its samples in an idle process too.
-  const idleCpuMs = process.execArgv.includes('--cpu-prof') ? 200 : 15
-  for (;;) {
-    const before = process.cpuUsage()
-    await setTimeout(1500)
-    if (cpuMsSince(before) < idleCpuMs) return
   }
 }
 

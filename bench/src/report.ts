@@ -1,10 +1,11 @@
 import type { Comparison, Outcome } from './compare'
 import type { Verdict } from './judge'
-import type { Scenario } from './scenario'
+import type { Sample, Scenario } from './scenario'
 import { median, spread } from './statistics'
 
 /** Formats the rates of a scenario's contestants as lines. */
 export function comparisonLines({ scenario, outcomes }: Comparison): string[] {
+  if (scenario.isTable === true) return [`${scenario.title}:`, '', ...metricTable(outcomes)]
   const rows = outcomes.map((outcome) => [outcome.contestant, ...rateColumns(outcome)])
   return [
     `${scenario.title} (${scenario.unit}):`,
@@ -12,11 +13,28 @@ export function comparisonLines({ scenario, outcomes }: Comparison): string[] {
   ]
 }
 
+function metricTable(outcomes: readonly Outcome[]): string[] {
+  const measured = outcomes.filter(({ failure }) => failure === undefined)
+  const names = new Set(measured.flatMap(({ samples }) => Object.keys(samples[0]!.metrics!)))
+  const cell = ({ samples }: Outcome, name: string): string =>
+    name in samples[0]!.metrics! ? grouped(medianOf(samples, name)) : ''
+  const rows = [...names].map((name) => [name, ...measured.map((outcome) => cell(outcome, name))])
+  const failures = outcomes.filter((outcome) => !measured.includes(outcome))
+  return [
+    ...tableLines(['', ...measured.map(({ contestant }) => contestant)], rows),
+    ...failures.map((outcome) => [outcome.contestant, ...rateColumns(outcome)].join(' ')),
+  ]
+}
+
+function medianOf(samples: readonly Sample[], metric: string): number {
+  return median(samples.map(({ metrics }) => metrics![metric]!))
+}
+
 function rateColumns({ samples, failure }: Outcome): string[] {
   if (failure !== undefined) return ['not measured:', briefly(failure)]
   const rates = samples.map(({ rate }) => rate)
   const metrics = Object.keys(samples[0]!.metrics ?? {}).map(
-    (name) => `${name} ${decimal(median(samples.map((sample) => sample.metrics![name]!)))}`,
+    (name) => `${name} ${decimal(medianOf(samples, name))}`,
   )
   const deviation = rates.length > 1 ? `± ${Math.round(spread(rates) * 100)} %` : ''
   return [grouped(median(rates)), deviation, metrics.join(', ')]

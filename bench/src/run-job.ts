@@ -18,6 +18,8 @@ export function runJob(
   return new Promise((resolve, reject) => {
     const child = fork(childPath, {
       execArgv: ['--expose-gc', ...profileFlags(job, profiles)],
+      // JSON would turn a metric that is NaN into null.
+      serialization: 'advanced',
       env: { ...process.env, ...environment },
     })
     let result: JobResult | undefined

@@ -15,6 +15,8 @@ export interface Scenario {
   goals: Goal[]
   /** The metrics that the chart shows instead of the rate. */
   charted?: readonly string[]
+  /** Whether the report is a table with a row for each metric, and a column for each contestant. */
+  isTable?: boolean
 }
 
 export interface Contestant {

@@ -9,6 +9,8 @@ export interface Suite {
     | 'cluster'
     | 'events'
     | 'everyday'
+    | 'devices'
+    | 'calls'
     | 'schedule'
     | 'bucket'
     | 'postgres'

@@ -1,5 +1,7 @@
 import { bucketSuite } from '../bucket/suite'
+import { callsSuite } from '../calls/suite'
 import { clusterSuite } from '../cluster/suite'
+import { devicesSuite } from '../devices/suite'
 import { earlierSuite } from '../earlier/suite'
 import { eventsSuite } from '../events/suite'
 import { everydaySuite } from '../everyday/suite'
@@ -20,6 +22,8 @@ export const suites: readonly Suite[] = [
   clusterSuite,
   eventsSuite,
   everydaySuite,
+  devicesSuite,
+  callsSuite,
   scheduleSuite,
   bucketSuite,
   postgresSuite,

@@ -1,5 +1,6 @@
 import { createDatabase } from '../postgres/database'
 import { callsOf, numbers } from '../postgres/laps'
+import { alternateLaps } from '../src/laps'
 import { mustEqual } from '../src/measure'
 import type { Run, Sample, Scenario } from '../src/scenario'
 import {
@@ -47,11 +48,8 @@ function scenarioOf(name: string, callers: number, atLeast: number): Scenario {
   }
 }
 
-async function measure(
-  kind: EngineKind,
-  callers: number,
-  { scale, pause, earlier }: Run,
-): Promise<Sample[]> {
+async function measure(kind: EngineKind, callers: number, run: Run): Promise<Sample[]> {
+  const { scale, earlier } = run
   const { warmUpMs, lapMs, laps } = scale.isQuick ? quick : full
   const engine = await kind.open(await createDatabase(), earlier)
   let runs = 0
@@ -60,12 +58,10 @@ async function measure(
       mustEqual('The result', await engine.run(`run-${runs++}`), steps),
     )
   await lap(warmUpMs)
-  await pause()
-  const samples: Sample[] = []
-  while (samples.length < laps) {
-    samples.push({ rate: (await lap(lapMs)).perSecond })
-    await pause()
-  }
+  const samples = await alternateLaps(run, laps, async () => {
+    const { count, perSecond } = await lap(lapMs)
+    return { count, rate: perSecond }
+  })
   mustEqual('Stored steps', await engine.countSteps(), runs * steps)
   await engine.close()
   return samples

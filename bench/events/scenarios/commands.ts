@@ -1,6 +1,6 @@
 import { Latencies } from '../../server/latencies'
-import { timedCalls } from '../../server/timed-calls'
-import { mustEqual, rateOf } from '../../src/measure'
+import { measureCalls, timedCalls } from '../../server/timed-calls'
+import { measureRate, mustEqual, rateOf, withMetrics } from '../../src/measure'
 import type { Contestant, RatioGoal, Run, Sample, Scenario } from '../../src/scenario'
 import { emmettGoethe, emmettPostgreSql, emmettSqlite } from '../contestants/emmett'
 import { eventsTable } from '../contestants/events-table'
@@ -63,17 +63,17 @@ function goal(ours: OrderStoreKind, theirs: OrderStoreKind, atLeast: number): Ra
   return { ours: ours.name, theirs: theirs.name, atLeast }
 }
 
-async function runFirstCommands(kind: OrderStoreKind, { directory, scale }: Run) {
+async function openFilled(kind: OrderStoreKind, { directory, scale }: Run) {
   const count = scale.events(orders)
   const store = await kind.open(directory)
   await store.fill(count)
   const addItem = (index: number) => store.addItem((index * step) % count)
-  const firstRate = await rateOf(count, () => eachInFlight(count, inFlight, addItem))
-  return { store, count, addItem, firstRate }
+  return { store, count, addItem, firstCommands: () => eachInFlight(count, inFlight, addItem) }
 }
 
 async function measureFirst(kind: OrderStoreKind, run: Run): Promise<Sample> {
-  const { store, count, firstRate } = await runFirstCommands(kind, run)
+  const { store, count, firstCommands } = await openFilled(kind, run)
+  const sample = await measureRate(count, firstCommands)
   if (run.verify) {
     mustEqual(
       'Items in all orders',
@@ -82,12 +82,13 @@ async function measureFirst(kind: OrderStoreKind, run: Run): Promise<Sample> {
     )
   }
   await store.close()
-  return { rate: firstRate }
+  return sample
 }
 
 async function measure(kind: OrderStoreKind, run: Run): Promise<Sample> {
   const { scale, verify } = run
-  const { store, count, addItem, firstRate } = await runFirstCommands(kind, run)
+  const { store, count, addItem, firstCommands } = await openFilled(kind, run)
+  const firstRate = await rateOf(count, firstCommands)
   const warmUp = await timedCalls(addItem, inFlight, scale.durationMs(2000))
   const latencies = new Latencies()
   const timed = async (index: number) => {
@@ -95,13 +96,13 @@ async function measure(kind: OrderStoreKind, run: Run): Promise<Sample> {
     await addItem(index)
     latencies.add(start)
   }
-  const { calls, perSecond } = await timedCalls(timed, inFlight, scale.durationMs(5000))
+  const { calls, sample } = await measureCalls(timed, inFlight, scale.durationMs(5000))
   if (verify) {
     const expected = count * (firstItems.length + 1) + warmUp.calls + calls
     mustEqual('Items in all orders', await countItems(store, count), expected)
   }
   await store.close()
-  return { rate: perSecond, metrics: { ...latencies.metrics(), 'first commands/s': firstRate } }
+  return withMetrics(sample, { ...latencies.metrics(), 'first commands/s': firstRate })
 }
 
 /** Also checks that no event is missing, because `load` refuses such an order. */

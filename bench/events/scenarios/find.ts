@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { Latencies, p50, p99 } from '../../server/latencies'
-import { mustEqual, rateOf } from '../../src/measure'
+import { measureRate, mustEqual, withMetrics } from '../../src/measure'
 import type { Contestant, Scenario } from '../../src/scenario'
 import { loadIntoPageCache } from '../../src/store-files'
 import {
@@ -47,7 +47,7 @@ function find(name: string, directoryIn: (data: string) => string): Contestant {
       const searches = scale.events(10_000)
       for (let index = 0; index < warmUpSearches; index++) await search(searches + index)
       const latencies = new Latencies()
-      const rate = await rateOf(searches, async () => {
+      const sample = await measureRate(searches, async () => {
         for (let index = 0; index < searches; index++) {
           const start = performance.now()
           await search(index)
@@ -55,7 +55,7 @@ function find(name: string, directoryIn: (data: string) => string): Contestant {
         }
       })
       await close()
-      return { rate, metrics: latencies.metrics() }
+      return withMetrics(sample, latencies.metrics())
     },
   }
 }

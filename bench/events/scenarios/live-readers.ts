@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events'
 import { Arrivals } from '../../src/arrivals'
-import { mustEqual, rateOf } from '../../src/measure'
+import { measureRate, mustEqual } from '../../src/measure'
 import { batchSize } from '../../src/payloads'
 import type { Run, Sample, Scenario } from '../../src/scenario'
 import { mixedLog, plainAndTagged, taggedTopic } from '../data-sets'
@@ -61,11 +61,11 @@ async function measure({ directory, scale }: Run): Promise<Sample> {
 
   await deliver(0, warmUpBatches)
   const passed = measured * batchSize * readers
-  const rate = await rateOf(passed, () => deliver(warmUpBatches, measured))
+  const sample = await measureRate(passed, () => deliver(warmUpBatches, measured))
   stop.abort()
   for (const count of await Promise.all(seen)) {
     mustEqual('Events of a reader', count, warmUpBatches + measured)
   }
   await close()
-  return { rate }
+  return sample
 }

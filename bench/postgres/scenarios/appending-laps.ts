@@ -15,7 +15,7 @@ export async function appendingLaps(
   const samples = await timedLaps(run, async (durationMs) => {
     const { count, perSecond, metrics = {} } = await lap(durationMs)
     expected += count
-    return { rate: perSecond, metrics }
+    return { count, rate: perSecond, metrics }
   })
   mustEqual('Stored events', await countOf(pool, eventsTable), expected)
   return samples

@@ -45,7 +45,7 @@ async function measure(packages: Packages, run: Run): Promise<Sample[]> {
       await Promise.all(workers.map((worker) => worker.idle()))
     })
     mustEqual('Jobs that started', jobs, events * consumers)
-    return { rate }
+    return { count: jobs, rate }
   })
   await Promise.all(workers.map((worker) => worker.close()))
   await log.close()

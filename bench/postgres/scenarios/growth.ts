@@ -106,11 +106,11 @@ async function measureBacklog(
     await Promise.all(nacks)
   }
   const samples = await timedLaps(run, async (durationMs) => {
-    const { perSecond } = await callsOf([0], durationMs, async () => {
+    const { count, perSecond } = await callsOf([0], durationMs, async () => {
       await log.append('jobs', jobOf(appended++))
       await (await take()).ack()
     })
-    return { rate: perSecond, metrics: { [jobTime]: 1e6 / perSecond } }
+    return { count, rate: perSecond, metrics: { [jobTime]: 1e6 / perSecond } }
   })
   const [cursor] = await log.cursors({ topic: 'jobs' })
   mustEqual('Jobs that wait', cursor?.lag, size)

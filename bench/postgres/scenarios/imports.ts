@@ -65,7 +65,7 @@ async function measure(
       mustEqual('Stored events', await countOf(pool, 'goethe.events'), count)
       await log.close()
       await pool.query('drop schema goethe cascade')
-      return { rate, metrics: {} }
+      return { count, rate }
     })
   })
 }

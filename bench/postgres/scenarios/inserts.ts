@@ -1,10 +1,10 @@
 /** The cost of copying jobs into a table. It counts the CPU time of the worker, its server and the database. Needs Linux. */
-import { readFileSync, readdirSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { orderEvent } from '../../everyday/order-events'
-import { cpuTime } from '../../src/laps'
+import { cpuOfProcess } from '../../src/cpu-time'
 import { cpuMsSince, mustEqual, rateOf } from '../../src/measure'
+import { cpuEach } from '../../src/meter'
 import type { Run, Sample } from '../../src/scenario'
-import { sum } from '../../src/statistics'
 import { type Pool, countOf, createDatabase, newPool } from '../database'
 import { numbers } from '../laps'
 import { type InsertingKind, createTable, onLog, pgBossBatches } from '../queues/inserting-workers'
@@ -37,7 +37,7 @@ export const inserts: Workload = {
     ...pairs.map(({ single, batched, atMost }) => ({
       ours: batched.name,
       theirs: single.name,
-      metric: cpuTime,
+      metric: cpuEach,
       atMost,
     })),
     { ours: pairs.at(-1)!.batched.name, theirs: pgBossBatches.name, atLeast: 2 },
@@ -52,7 +52,8 @@ async function measure(kind: InsertingKind, { directory, scale, pause }: Run): P
   const worker = await kind.open(pool, directory)
   const databasePid = await postmasterOf(admin)
   const othersCpuMs = async (): Promise<number> =>
-    (await serverUsage(admin, databasePid)).cpuMs + cpuMsOfThreads(worker.serverPid)
+    (await serverUsage(admin, databasePid)).cpuMs +
+    (worker.serverPid === undefined ? 0 : cpuOfProcess(worker.serverPid).ms)
   const count = scale.events(4000)
   const samples: Sample[] = []
   try {
@@ -68,7 +69,7 @@ async function measure(kind: InsertingKind, { directory, scale, pause }: Run): P
       const cpuMs = cpuMsSince(ownBefore) + (await othersCpuMs()) - othersBefore
       mustEqual('rows', await countOf(pool, 'copies'), (lap + 1) * count)
       // The first lap warms up.
-      if (lap > 0) samples.push({ rate, metrics: { [cpuTime]: (cpuMs * 1000) / count } })
+      if (lap > 0) samples.push({ rate, metrics: { [cpuEach]: (cpuMs * 1000) / count } })
     }
     await pause()
   } finally {
@@ -80,11 +81,4 @@ async function measure(kind: InsertingKind, { directory, scale, pause }: Run): P
 async function postmasterOf(admin: Pool): Promise<number> {
   const { rows } = await admin.query<{ pid: number }>('select pg_backend_pid() as pid')
   return Number(/^PPid:\s+(\d+)/m.exec(readFileSync(`/proc/${rows[0]!.pid}/status`, 'utf8'))![1])
-}
-
-function cpuMsOfThreads(pid: number | undefined): number {
-  if (pid === undefined) return 0
-  const nanosecondsOf = (thread: string): number =>
-    Number(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8').split(' ')[0])
-  return sum(readdirSync(`/proc/${pid}/task`).map(nanosecondsOf)) / 1e6
 }

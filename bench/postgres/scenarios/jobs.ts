@@ -126,7 +126,7 @@ function throughput(
         await send(queue, jobs)
         await ledger.allCompleted(queue)
       })
-      return { rate }
+      return { count: jobs.length, rate }
     })
     await queue.close()
     return samples

@@ -1,5 +1,6 @@
 /** What a whole PostgreSQL server has used since its start. Needs Linux. */
 import { readFileSync } from 'node:fs'
+import { cpuOfProcess } from '../../src/cpu-time'
 import { sum } from '../../src/statistics'
 import { type Queryable, countOf } from '../database'
 
@@ -12,17 +13,15 @@ export interface ServerUsage {
   connectionsMiB: number
 }
 
-const clockTickMs = 10
-
 /** `admin` must have a single connection, which is left out. */
 export async function serverUsage(admin: Queryable, serverPid: number): Promise<ServerUsage> {
   const { rows } = await admin.query<{ pid: number; backend_type: string }>(
     'select pid, backend_type from pg_stat_activity where pid <> pg_backend_pid()',
   )
+  const own = await admin.query<{ pid: number }>('select pg_backend_pid() as pid')
   const clients = rows.filter((row) => row.backend_type === 'client backend')
-  const running = [serverPid, ...rows.map(({ pid }) => pid)]
   return {
-    cpuMs: sum(running.map(cpuMsOf)) + cpuMsOfEndedChildren(serverPid),
+    cpuMs: cpuOfProcess(serverPid).ms - cpuOfProcess(own.rows[0]!.pid).ms,
     connections: clients.length,
     connectionsMiB: sum(clients.map(({ pid }) => memoryMiBOf(pid))),
     flushes: await flushesOf(admin),
@@ -38,15 +37,6 @@ async function flushesOf(admin: Queryable): Promise<number> {
       : "select sum(fsyncs) as flushes from pg_stat_io where object = 'wal'",
   )
   return Number(rows[0]!.flushes)
-}
-
-function cpuMsOf(pid: number): number {
-  return Number(readProcessFile(pid, 'schedstat').split(' ')[0]) / 1e6
-}
-
-/** Adds the fields cutime and cstime. */
-function cpuMsOfEndedChildren(pid: number): number {
-  return clockTickMs * sum(readProcessFile(pid, 'stat').split(' ').slice(15, 17).map(Number))
 }
 
 /** The first number divides inherited pages among their owners, but a container may forbid reading it. */

@@ -7,7 +7,7 @@ import { goethe } from '../contestants/goethe'
 import { ioredis } from '../contestants/ioredis'
 import { nats } from '../contestants/nats'
 import { nodeRedis } from '../contestants/node-redis'
-import { timedCalls } from '../timed-calls'
+import { measureCalls, timedCalls } from '../timed-calls'
 
 const oneAfterTheOther = appendBatches(1)
 const several = 4
@@ -45,8 +45,13 @@ export function appendBatches(inFlight: number): Measure {
     const batches = payloadBatches(100)
     const append = (index: number) => client.appendBatch(batches[index % batches.length]!)
     const warmUp = await timedCalls(append, inFlight, scale.durationMs(1500))
-    const { calls, perSecond } = await timedCalls(append, inFlight, scale.durationMs(3000))
+    const { calls, sample } = await measureCalls(
+      append,
+      inFlight,
+      scale.durationMs(3000),
+      batchSize,
+    )
     mustEqual('Events on the server', await client.count(), (warmUp.calls + calls) * batchSize)
-    return { rate: perSecond * batchSize }
+    return sample
   })
 }

@@ -9,7 +9,7 @@ import { nats, natsFetch } from '../contestants/nats'
 import { nodeRedis } from '../contestants/node-redis'
 import type { EventClient } from '../event-server'
 import { fill } from '../fill'
-import { timedCalls } from '../timed-calls'
+import { measureCalls, timedCalls } from '../timed-calls'
 
 const measure = withClient(readAgainAndAgain)
 const oneByOne = nameOf(goethe, 'os')
@@ -46,6 +46,6 @@ async function readAgainAndAgain(client: EventClient, { scale }: Run): Promise<S
     mustEqual('Sum over the payloads', seenSum, sum)
   }
   await timedCalls(read, 1, scale.durationMs(1000))
-  const { perSecond } = await timedCalls(read, 1, scale.durationMs(3000))
-  return { rate: perSecond * events }
+  const { sample } = await measureCalls(read, 1, scale.durationMs(3000), events)
+  return sample
 }

@@ -1,5 +1,6 @@
 import { digest, expectedSum } from '../../src/event-checker'
 import { mustEqual } from '../../src/measure'
+import { measureOnce } from '../../src/meter'
 import type { Run, Sample, Scenario } from '../../src/scenario'
 import { contestant, nameOf, withClient } from '../contestant'
 import { embedded } from '../contestants/embedded'
@@ -42,12 +43,15 @@ async function consume(client: EventClient, { scale }: Run): Promise<Sample> {
   let seen = 0
   let sum = 0
   let start = 0
-  await client.consume(events, (payload) => {
-    sum += digest(payload)
-    if (++seen === warmUpEvents) start = performance.now()
+  // The warm-up is a part of the same call, so the CPU time is that of all events.
+  const sample = await measureOnce(async () => {
+    await client.consume(events, (payload) => {
+      sum += digest(payload)
+      if (++seen === warmUpEvents) start = performance.now()
+    })
+    return { count: events, rate: ((events - warmUpEvents) / (performance.now() - start)) * 1000 }
   })
-  const rate = ((events - warmUpEvents) / (performance.now() - start)) * 1000
   mustEqual('Events consumed', seen, events)
   mustEqual('Sum over the payloads', sum, expectedSum(events))
-  return { rate }
+  return sample
 }

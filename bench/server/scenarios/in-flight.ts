@@ -7,7 +7,7 @@ import { ioredis } from '../contestants/ioredis'
 import { nats } from '../contestants/nats'
 import { nodeRedis } from '../contestants/node-redis'
 import type { EventClient } from '../event-server'
-import { timedCalls } from '../timed-calls'
+import { measureCalls, timedCalls } from '../timed-calls'
 
 const inFlight = 1000
 
@@ -39,7 +39,7 @@ async function appendSingly(client: EventClient, { scale }: Run): Promise<Sample
   const payloads = payloadBatches(100).flat()
   const append = (index: number) => client.append(payloads[index % payloads.length]!)
   const warmUp = await timedCalls(append, inFlight, scale.durationMs(1500))
-  const { calls, perSecond } = await timedCalls(append, inFlight, scale.durationMs(3000))
+  const { calls, sample } = await measureCalls(append, inFlight, scale.durationMs(3000))
   mustEqual('Events on the server', await client.count(), warmUp.calls + calls)
-  return { rate: perSecond }
+  return sample
 }

@@ -1,4 +1,4 @@
-import { mustEqual } from '../../src/measure'
+import { mustEqual, withMetrics } from '../../src/measure'
 import { payloadBatches } from '../../src/payloads'
 import type { Run, Sample, Scenario } from '../../src/scenario'
 import { contestant, nameOf, withClient } from '../contestant'
@@ -10,7 +10,7 @@ import { nats } from '../contestants/nats'
 import { nodeRedis } from '../contestants/node-redis'
 import type { EventClient } from '../event-server'
 import { Latencies, p50, p99 } from '../latencies'
-import { timedCalls } from '../timed-calls'
+import { measureCalls, timedCalls } from '../timed-calls'
 
 const measure = withClient(appendOneAtATime)
 const info = { once: true }
@@ -47,7 +47,7 @@ async function appendOneAtATime(client: EventClient, { scale }: Run): Promise<Sa
   const append = (index: number) => client.append(payloads[index % payloads.length]!)
   const warmUp = await timedCalls(append, 1, scale.durationMs(1500))
   const latencies = new Latencies()
-  const { calls, perSecond } = await timedCalls(
+  const { calls, sample } = await measureCalls(
     async (index) => {
       const start = performance.now()
       await append(index)
@@ -57,5 +57,5 @@ async function appendOneAtATime(client: EventClient, { scale }: Run): Promise<Sa
     scale.durationMs(3000),
   )
   mustEqual('Events on the server', await client.count(), warmUp.calls + calls)
-  return { rate: perSecond, metrics: latencies.metrics() }
+  return withMetrics(sample, latencies.metrics())
 }

@@ -1,5 +1,5 @@
 import type { Durability } from '../durability'
-import { mustEqual, rateOf } from '../measure'
+import { measureRate, mustEqual } from '../measure'
 import { batchSize, payloadBatches } from '../payloads'
 import type { Contestant, Goal, Run, Sample, Scenario } from '../scenario'
 import type { BatchStore, OpenStore } from '../stores/store'
@@ -92,10 +92,10 @@ export async function measureBatches<Event>(
   verify: boolean,
 ): Promise<Sample> {
   await appendAll(store, batches, warmUpEvents)
-  const rate = await rateOf(events, () => appendAll(store, batches, events))
+  const sample = await measureRate(events, () => appendAll(store, batches, events))
   if (verify) mustEqual('Events in the store', await store.count(), warmUpEvents + events)
   await store.close()
-  return { rate }
+  return sample
 }
 
 async function appendAll<Event>(

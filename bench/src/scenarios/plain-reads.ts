@@ -4,8 +4,10 @@ import { mkdtemp, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
-import { cpuTime, lapsInRound, measureLaps } from '../laps'
-import { backgroundWork, mustEqual, rateOf } from '../measure'
+import { lapsInRound, measureLaps } from '../laps'
+import { mustEqual, rateOf } from '../measure'
+import { backgroundWork } from '../rest'
+import { cpuEach } from '../meter'
 import { batchSize, payloadBatches, pseudoRandom } from '../payloads'
 import type { DataSet, Goal, Run, Sample, Scenario } from '../scenario'
 import { copyStore, dropFromPageCache, loadIntoPageCache } from '../store-files'
@@ -143,7 +145,7 @@ async function measureWarmUp(name: PlainStoreName, run: Run, call: Call): Promis
   for (const last of [2000, 10_000, 20_000]) {
     const count = (last - done) / lapsInRound
     const laps = await measureLaps(run, count, () => repeat(count))
-    metrics[`CPU µs, calls ${done + 1} to ${last}`] = laps[0]!.metrics![cpuTime]!
+    metrics[`CPU µs, calls ${done + 1} to ${last}`] = laps[0]!.metrics![cpuEach]!
     for (const { rate } of laps) seconds += count / rate
     done = last
   }

@@ -1,7 +1,7 @@
 import type { EventLog } from '@goethe/core'
 import { goetheDirectory, million, millionEvents, rawDirectory } from '../data-sets'
 import { digest, EventChecker, expectedSum } from '../event-checker'
-import { mustEqual, rateOf } from '../measure'
+import { measureRate, mustEqual } from '../measure'
 import type { Contestant, Run, Sample, Scenario } from '../scenario'
 import type { RawLevel } from '../stores/raw-level'
 
@@ -66,11 +66,11 @@ export async function measureScan(
 ): Promise<Sample> {
   await read(log, topic, warmUpEvents)
   let checker = new EventChecker()
-  const rate = await rateOf(events, async () => {
+  const sample = await measureRate(events, async () => {
     checker = await read(log, topic, events)
   })
   checker.mustHaveSeen(events)
-  return { rate }
+  return sample
 }
 
 async function measureRaw({ data, scale }: Run): Promise<Sample> {
@@ -79,13 +79,13 @@ async function measureRaw({ data, scale }: Run): Promise<Sample> {
   const events = millionEvents(scale)
   await readRaw(db, warmUpEvents)
   let seen = { count: 0, sum: 0 }
-  const rate = await rateOf(events, async () => {
+  const sample = await measureRate(events, async () => {
     seen = await readRaw(db, events)
   })
   mustEqual('Events read', seen.count, events)
   mustEqual('Sum over the payloads', seen.sum, expectedSum(events))
   await db.close()
-  return { rate }
+  return sample
 }
 
 /** Reads less than the log does: ids stay bytes, which is cheaper, and there are no sequences. */

@@ -1,5 +1,5 @@
 import { goetheDirectory, rawDirectory, tenMillion } from '../data-sets'
-import { rateOf } from '../measure'
+import { measureRate } from '../measure'
 import { pseudoRandom } from '../payloads'
 import type { Run, Sample, Scenario } from '../scenario'
 
@@ -61,10 +61,10 @@ async function measure(run: Run, first: bigint, last: bigint, seek: Seek): Promi
   const targets = randomIds(first, last, seeks)
   for (const target of targets.slice(0, warmUpSeeks)) await seek(target)
   let sum = 0n
-  const rate = await rateOf(seeks, async () => {
+  const sample = await measureRate(seeks, async () => {
     for (const target of targets) sum += (await seek(target)) - target
   })
-  return { rate, agreement: String(sum) }
+  return { ...sample, agreement: String(sum) }
 }
 
 function randomIds(first: bigint, last: bigint, count: number): bigint[] {

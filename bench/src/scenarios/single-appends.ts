@@ -1,5 +1,5 @@
 import type { Durability } from '../durability'
-import { mustEqual, rateOf } from '../measure'
+import { measureRate, mustEqual, withMetrics } from '../measure'
 import { payloadBatches } from '../payloads'
 import type { Contestant, Run, Sample, Scenario } from '../scenario'
 import type { OpenStore, SingleStore } from '../stores/store'
@@ -80,10 +80,12 @@ async function measure(
     latencies!.add(start)
   }
   const measured = latencies ? { ...store, append } : store
-  const rate = await rateOf(events, () => appendAll(measured, payloads, events, load.inFlight))
+  const sample = await measureRate(events, () =>
+    appendAll(measured, payloads, events, load.inFlight),
+  )
   if (verify) mustEqual('Events in the store', await store.count(), warmUpEvents + events)
   await store.close()
-  return { rate, ...(latencies && { metrics: latencies.metrics() }) }
+  return withMetrics(sample, latencies?.metrics())
 }
 
 async function appendAll(

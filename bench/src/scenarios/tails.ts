@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { Arrivals } from '../arrivals'
 import { million } from '../data-sets'
 import { EventChecker } from '../event-checker'
-import { rateOf } from '../measure'
+import { measureRate, withMetrics } from '../measure'
 import { batchSize, payloadBatches } from '../payloads'
 import type { Run, Sample, Scenario } from '../scenario'
 import { scanOneByOne } from './scan'
@@ -60,11 +60,11 @@ async function measure({ directory, scale }: Run): Promise<Sample> {
 
   await deliver(0, warmUpBatches)
   const before = log.status().storeReads
-  const rate = await rateOf(blocks * batchSize * tails, () => deliver(warmUpBatches, blocks))
+  const sample = await measureRate(blocks * batchSize * tails, () => deliver(warmUpBatches, blocks))
   const reads = log.status().storeReads - before
   stop.abort()
   await Promise.all(readers)
   for (const checker of checkers) checker.mustHaveSeen((warmUpBatches + blocks) * batchSize)
   await close()
-  return { rate, metrics: { 'store reads per block': reads / blocks } }
+  return withMetrics(sample, { 'store reads per block': reads / blocks })
 }

@@ -1,5 +1,6 @@
 import type { Database } from '@goethe/core'
-import { backgroundWork, mustEqual, rateOf } from '../measure'
+import { measureRate, mustEqual, withMetrics } from '../measure'
+import { backgroundWork } from '../rest'
 import { payloadBatches } from '../payloads'
 import { diskTraffic } from '../process-usage'
 import type { Contestant, Scenario } from '../scenario'
@@ -35,7 +36,7 @@ function contestant(name: string, open: (directory: string) => Promise<Database>
       const payloads = payloadBatches(eventBytes).flat()
       const events = scale.events(10_000_000)
       const before = diskTraffic('write')
-      const rate = await rateOf(events, async () => {
+      const sample = await measureRate(events, async () => {
         for (let at = 0; at < events; at += batchSize) {
           const from = at % payloads.length
           await log.append(`t${(at / batchSize) % topics}`, payloads.slice(from, from + batchSize))
@@ -44,10 +45,9 @@ function contestant(name: string, open: (directory: string) => Promise<Database>
       mustEqual('Events of a topic', (await log.describe('t0')).count, events / topics)
       await backgroundWork()
       await log.close()
-      return {
-        rate,
-        metrics: { [metric]: (diskTraffic('write') - before) / (events * eventBytes) },
-      }
+      return withMetrics(sample, {
+        [metric]: (diskTraffic('write') - before) / (events * eventBytes),
+      })
     },
   }
 }

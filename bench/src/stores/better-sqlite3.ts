@@ -14,7 +14,10 @@ interface Sqlite {
 }
 
 interface Statement<Row> {
-  run(...values: unknown[]): { lastInsertRowid: number }
+  /** Whether the statement returns rows. */
+  reader: boolean
+  run(...values: unknown[]): { lastInsertRowid: number; changes: number }
+  get(...values: unknown[]): Row | undefined
   all(...values: unknown[]): Row[]
   iterate(): Iterable<Row>
   pluck(): { get(): number }
