@@ -31,7 +31,8 @@ async function start(
   const httpPort = await freePort()
   const ports = ['--grpc-port', String(port), '--http-port', String(httpPort)]
   const args = ['serve', '--data', directory, '--durability', durability, ...ports]
-  const server = await startNode(goetheCommand, args, httpPort)
+  // The server opens its port for gRPC last.
+  const server = await startNode(goetheCommand, args, port)
   return {
     port,
     httpPort,
