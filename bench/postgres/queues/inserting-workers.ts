@@ -59,7 +59,7 @@ const sources: Record<SourceName, (pool: Pool, directory: string) => Promise<Sou
     const [port, httpPort] = [await freePort(), await freePort()]
     const ports = ['--grpc-port', String(port), '--http-port', String(httpPort)]
     const args = ['serve', '--data', join(directory, 'log'), ...ports]
-    const server = await startNode(goetheCommand, args, httpPort)
+    const server = await startNode(goetheCommand, args, port)
     return { log: connect(`goethe://127.0.0.1:${port}`), server }
   },
   PostgreSQL: async (pool) => ({ log: await openLog(pool) }),

@@ -33,7 +33,7 @@ async function start(checkout: string, directory: string, { hasStubs }: Variant)
   const [port, httpPort] = [await freePort(), await freePort()]
   const ports = ['--grpc-port', String(port), '--http-port', String(httpPort)]
   const args = ['serve', '--data', directory, '--durability', 'fsync', ...ports]
-  const server = await startNode(resolve(checkout, 'packages/cli/dist/main.js'), args, httpPort)
+  const server = await startNode(resolve(checkout, 'packages/cli/dist/main.js'), args, port)
   const log = connect(`goethe://127.0.0.1:${port}`)
   const stub = hasStubs === true ? stubOf(checkout, port) : undefined
   const ids: bigint[] = []
