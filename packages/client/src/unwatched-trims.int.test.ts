@@ -118,6 +118,18 @@ describe.each(Object.keys(ways) as (keyof typeof ways)[])('a follower over %s', 
     expect(topics).toHaveBeenCalledOnce()
   })
 
+  test('asks once for a long list of topics', async () => {
+    const { log, offline, follow, empty } = await setUp()
+    const list = Array.from({ length: 50 }, (_, at) => `shop/${at}`)
+    await log.append('shop/0', 'first')
+    const next = follow(list)
+    expect(await next()).toBe('first')
+    const topics = vi.spyOn(log, 'topics')
+    await offline(() => log.append('shop/49', 'lost').then(() => empty('shop/49')))
+    await expect(next()).rejects.toMatchObject(missed('shop/49'))
+    expect(topics).toHaveBeenCalledOnce()
+  })
+
   test('ends at once if it is closed while it asks for trims', async () => {
     const { log, client, offline } = await setUp()
     await log.append('shop/orders', 'first')

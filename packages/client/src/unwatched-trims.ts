@@ -17,8 +17,8 @@ import { type CheckedRead, followedTopicsMax, missedByRead } from '@goethe/core/
 import { higher } from '@goethe/core/internal/time'
 import type { Operations } from './transport.js'
 
-/** The client asks for up to so many topics of a prefix by name. For more, it lists all trimmed topics with that prefix. */
-const namedTopicsMax = 16
+/** The client asks for up to so many topics one by one. For more, it lists all trimmed topics with their prefix. */
+const namedTopicsMax = 2
 const pageSize = 1000
 
 /** Belongs to one iteration of a read. */
@@ -27,43 +27,49 @@ export class UnwatchedTrims {
   readonly #selector: CheckedTopics
   readonly #to: bigint | undefined
   readonly #signal: AbortSignalLike | undefined
-  readonly #isFromEnd: boolean
+  readonly #follows: boolean
   /** The topics of which the read has had an event. */
   readonly #readTopics = new Set<string>()
   /** The read needs only the events after this id. It is 0n as long as only the server knows the start. */
   #position: bigint
-  /** The log's last id when a read with `follow` began. A server of release 0.14 tells it only to a read from the end. */
+  /** The log's last id when a read with `follow` began. A server of release 0.14 does not tell it. */
   #firstEndId: bigint | undefined
   #hasBegun = false
+  /** True if the read had begun before the present request. */
+  #hadBegun = false
   #mustCheck = false
   #check: AbortController | undefined
 
   constructor(
     operations: Pick<Operations, 'trimmedTopics'>,
-    { selector, from, bounds }: CheckedRead,
+    { selector, from, bounds, follow }: CheckedRead,
   ) {
     this.#operations = operations
     this.#selector = selector
     this.#to = bounds.to
     this.#signal = bounds.signal
-    this.#isFromEnd = from.type === 'end'
+    this.#follows = follow
     this.#position = from.type === 'id' ? from.id - 1n : 0n
   }
 
   /** Call it before each request. */
   noteRequest(): void {
-    this.#mustCheck = this.#hasBegun
+    this.#mustCheck = this.#hasBegun && !this.#follows
+    this.#hadBegun = this.#hasBegun
   }
 
-  /** Takes the log's last id from the response to a read with `follow`. */
+  /**
+   * Takes the log's last id from the response to a read with `follow`. Only then does such a read check, because a server
+   * of release 0.14 may send its first message days later, and a trim of that message's events is no loss.
+   */
   noteEnd(lastId: bigint): void {
+    this.#mustCheck = this.#hadBegun
     this.#firstEndId ??= lastId
     this.#hasBegun = true
   }
 
   /** Says that the read continues after this id. */
   notePosition(id: bigint): void {
-    if (this.#isFromEnd) this.#firstEndId ??= id
     this.#position = id
     this.#hasBegun = true
   }
@@ -110,24 +116,36 @@ export class UnwatchedTrims {
   async #trimmedAfter(id: bigint, among?: ReadonlySet<string>): Promise<string | undefined> {
     if (this.#to !== undefined && id + 1n >= this.#to) return undefined
     const selector = this.#selector
-    const list = (prefix: string, limit: number, after?: string): Promise<string[]> =>
-      this.#operations.trimmedTopics(
-        { prefix, trimmedAfter: id, limit, after },
-        this.#check!.signal,
-      )
-    const findAmong = async (names: readonly string[]): Promise<string | undefined> => {
+    const names = among ? [...among] : selector.type === 'prefix' ? undefined : namesOf(selector)
+    if (names !== undefined && names.length <= namedTopicsMax) {
       // A topic sorts before the longer names that start with its name.
-      const found = await Promise.all(names.map((name) => list(name, 1)))
-      return names.find((name, at) => found[at]![0] === name)
+      for (const name of names) if ((await this.#list(name, id, 1))[0] === name) return name
+      return undefined
     }
-    if (selector.type === 'topic') return findAmong([...(among ?? [selector.topic])])
-    if (selector.type === 'list') return findAmong([...(among ?? selector.topics)])
-    if (among && among.size <= namedTopicsMax) return findAmong([...among])
+    const prefix = selector.type === 'prefix' ? selector.prefix : commonPrefixOf(names!)
     for (let after: string | undefined; ;) {
-      const page = await list(selector.prefix, pageSize, after)
+      const page = await this.#list(prefix, id, pageSize, after)
       const topic = page.find((name) => among?.has(name) ?? readsTopic(selector, name))
       if (topic !== undefined || page.length < pageSize) return topic
       after = page.at(-1)
     }
   }
+
+  #list(prefix: string, trimmedAfter: bigint, limit: number, after?: string): Promise<string[]> {
+    const options = { prefix, trimmedAfter, limit, after }
+    return this.#operations.trimmedTopics(options, this.#check!.signal)
+  }
+}
+
+function namesOf(selector: Exclude<CheckedTopics, { type: 'prefix' }>): readonly string[] {
+  return selector.type === 'list' ? selector.topics : [selector.topic]
+}
+
+function commonPrefixOf(names: readonly string[]): string {
+  let prefix = ''
+  for (const character of names[0]!) {
+    if (!names.every((name) => name.startsWith(prefix + character))) break
+    prefix += character
+  }
+  return prefix
 }

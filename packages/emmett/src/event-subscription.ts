@@ -45,14 +45,11 @@ export class EventSubscription {
     this.#isStopped = false
     const from = positionOf(await this.processor.start(context))
     try {
-      let startCheck = from === 'start' ? this.#trimCheck : undefined
-      await startCheck?.assertNoneTrimmed()
+      if (from === 'start') await this.#trimCheck?.beforeStart()
       if (this.#isStopped) return
       this.#reader = this.#source.read(from)
       for await (const events of this.#reader.batches()) {
-        // A trim may have come between the first check and the read.
-        await startCheck?.assertNoneTrimmed()
-        startCheck = undefined
+        await this.#trimCheck?.beforeBatch(events[0]!.id)
         // Dead letters are copies of other events.
         const originals = events.filter((event) => originOf(event) === undefined)
         await this.#handle(

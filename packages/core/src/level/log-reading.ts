@@ -58,6 +58,8 @@ export function createReading(
   const results: ResultCache = new ResultCache(removals, resultBytes)
   hooks.changedBlock.add((key) => blocks.noteChange(key))
   hooks.erasure.add((erasure) => removals.noteErasure(erasure))
+  const trimmedTopics = new TrimmedTopics(store)
+  hooks.removal.add((topic, throughId) => trimmedTopics.note(topic, throughId))
   const pages = new Pages({
     ...state,
     cache: blocks,
@@ -95,7 +97,7 @@ export function createReading(
       floorsOf: (topics) => topicFloors(state, topics),
     },
     descriptions: new TopicDescriptions(store, states, lists, readers.positions),
-    trimmedTopics: new TrimmedTopics(store, () => feed.trimmedId),
+    trimmedTopics,
     removals,
     blocks,
   }

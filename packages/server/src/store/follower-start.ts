@@ -10,7 +10,7 @@ import { startOfTime } from '@goethe/core/internal/time'
 import type { ServedLog } from './served-log.js'
 
 /** A database that takes longer to tell its last id counts as unreachable. */
-const confirmMs = 2000
+const confirmMs = 500
 
 /** Whether a read follows the log from a start that depends on where the log ends now. */
 export function followsFromMovingStart(options: ReadOptions): boolean {

@@ -103,3 +103,9 @@ export const pagesAtATime = 32
 
 /** A search for an id passes about so many entries in the time that it needs to look into one list of a section. */
 export const passedIdsPerList = 512
+
+/** The log remembers so many trimmed topics, at about 100 bytes each. Beyond that, it forgets the older half. */
+export const knownTrimsMax = 10_000
+
+/** It knows the trimmed topics of so many prefixes, which is about one for each projection. */
+export const scannedPrefixesMax = 1000
