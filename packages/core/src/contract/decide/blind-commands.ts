@@ -45,7 +45,8 @@ export function trimmedHistory(topics: readonly string[]): GoetheError {
 export function limitedHistory(topics: readonly string[]): ArgumentError {
   const error = new ArgumentError(
     `This state reads topic '${topics.join("' or '")}', whose retention would make it forget old events. Remove the ` +
-      "retention, or pass 'skipTrimmed: true' if the state needs only recent events",
+      "retention, or keep the state's events in another topic and name that in the option 'in'. Pass 'skipTrimmed: true' " +
+      'only if the state needs just the recent events of this topic',
   )
   refusedRetentions.add(error)
   return refusal(error)

@@ -81,7 +81,9 @@ export async function firstReceipt(
     throw new GoetheError(
       'GOETHE_CONFLICT',
       `Another command or an append has used this idempotency key in topic '${topic}', so give each its own key. ` +
-        "If 'match' or 'in' differs between the retries of one command, pass the same 'fingerprint' to each",
+        (fingerprint === undefined
+          ? "If 'match' or 'in' differs between the retries of one command, pass the same 'fingerprint' to each"
+          : "Its 'fingerprint' was not the one of this command"),
       { cause, details: (cause as GoetheError).details },
     )
   }
