@@ -4,7 +4,6 @@ import type { PostgresPool } from '../src/index.js'
 export type Interceptor = (
   text: string,
   run: () => Promise<{ rows: unknown[] }>,
-  values?: unknown[],
 ) => Promise<{ rows: unknown[] }>
 
 /** A pool whose statements a test can count, hold up and cut off. */
@@ -20,7 +19,7 @@ export function faultyPool(
         query(text: string, values?: unknown[]) {
           faulty.statements.push(text)
           if (isLook(text)) return connection.query(text, values)
-          return faulty.intercept(text, () => connection.query(text, values), values)
+          return faulty.intercept(text, () => connection.query(text, values))
         },
         release: (destroy?: boolean) => connection.release(destroy),
         on: connection.on!.bind(connection),

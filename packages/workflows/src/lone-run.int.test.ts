@@ -15,12 +15,8 @@ async function five(run: Run): Promise<void> {
   for (let step = 0; step < 5; step++) await run.step('step', () => step)
 }
 
-/** Returns the items that the store adds to `trace` between the start of the first run and the result of the last. */
-async function traceOfRun<Item>(
-  log: BasicLogApi,
-  trace: readonly Item[],
-  runs = 1,
-): Promise<Item[]> {
+/** Returns the items that the store adds to `trace` between the start of a run and its result. */
+async function traceOfRun<Item>(log: BasicLogApi, trace: readonly Item[]): Promise<Item[]> {
   const flows = workflows(log, { five })
   await using worker = await flows.work()
   await flows.run('five', 'warm-up')
@@ -29,7 +25,7 @@ async function traceOfRun<Item>(
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
   try {
     const { length } = trace
-    for (let run = 0; run < runs; run++) await flows.run('five', `counted-${run}`)
+    await flows.run('five', 'counted')
     return trace.slice(length)
   } finally {
     vi.useRealTimers()
@@ -52,24 +48,14 @@ test('an embedded log syncs the start, the path and each step of a lone run, but
 describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
   const database = useDatabase()
 
-  // The ack of a run goes with the lease of the next one.
-  test.each([1, 3])(
-    'each of %i runs in a row takes one statement for its start, its lease, its load, its path and each step',
-    async (runs) => {
-      const pool = faultyPool(database.pool)
-      const trace: string[] = []
-      pool.intercept = (text, run, values) => {
-        const routine = /\.(\w+)\(\$1/u.exec(text)?.[1] ?? text
-        trace.push(routine === 'change' ? String(values![0]) : routine)
-        return run()
-      }
-      const log = await database.open({ clock: manualClock() }, pool)
-      const routines = (await traceOfRun(log, trace, runs))
-        // The polls of the process and its looks for scheduled events do not belong to a run.
-        .filter((routine) => !['news', 'wakes_of', 'append_due'].includes(routine))
-      const [start, lease, load, path, step] = ['append', 'consume', 'read', 'append', 'append']
-      const run = [start, lease, load, path, ...Array<string>(5).fill(step)]
-      expect(routines).toEqual(Array.from({ length: runs }, () => run).flat())
-    },
-  )
+  test('a lone run takes one statement each for its start, its lease, its load, its path and its steps', async () => {
+    const pool = faultyPool(database.pool)
+    const log = await database.open({ clock: manualClock() }, pool)
+    const routines = (await traceOfRun(log, pool.statements))
+      .map((text) => /\.(\w+)\(\$1/u.exec(text)?.[1] ?? text)
+      // The polls of the process do not belong to a run.
+      .filter((routine) => !['news', 'wakes_of'].includes(routine))
+    const [start, lease, load, path, step] = ['append', 'change', 'read', 'append', 'append']
+    expect(routines).toEqual([start, lease, load, path, ...Array<string>(5).fill(step)])
+  })
 })

@@ -1,5 +1,4 @@
 import type { CheckedConsumer } from '@goethe/core/internal/consumer'
-import type { AppendQueue } from '../append/append-queue.js'
 import type { LogContext } from '../context.js'
 import type { CursorName } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'
@@ -11,7 +10,6 @@ export interface ConsumerContext extends LogContext {
   readonly name: CursorName
   readonly settings: CheckedConsumer
   readonly readers: Readers
-  readonly appends: AppendQueue
   readonly wakeUps: WakeUps
   readonly heartbeat: Heartbeat
   /** Appends the scheduled events that are due. Never rejects. */

@@ -32,8 +32,8 @@ export class OwnWrites {
     this.#changes.set(cursor, Math.max(change, this.#changes.get(cursor) ?? 0))
   }
 
-  partFor(interest: Interest): StoredPart | undefined {
-    return partFor(interest, this.#parts)
+  hasEventsFor(interest: Interest): boolean {
+    return partFor(interest, this.#parts) !== undefined
   }
 
   hasChangeFor({ change, cursor }: Interest): boolean {
@@ -50,14 +50,11 @@ export function partFor(
   parts: readonly StoredPart[],
 ): StoredPart | undefined {
   if (events === undefined) return undefined
-  return parts.find((part) => part.lastId > events.after && isWanted(events, part))
-}
-
-/** Whether a part has an event that fits the waiter's topics and query. */
-export function isWanted(
-  { topics, match }: NonNullable<Interest['events']>,
-  { topic, attributes }: Omit<StoredPart, 'lastId'>,
-): boolean {
-  if (!readsTopic(topics, topic)) return false
-  return match === undefined || attributes?.some((one) => isMatch(match, one)) === true
+  const { topics, match, after } = events
+  return parts.find(
+    ({ topic, attributes, lastId }) =>
+      lastId > after &&
+      readsTopic(topics, topic) &&
+      (match === undefined || attributes?.some((one) => isMatch(match, one))),
+  )
 }

@@ -100,11 +100,6 @@ export class Watcher {
     }
   }
 
-  /** The id of a wanted event that the process has appended since the last poll began. A failover may have taken it back. */
-  ownIdFor(interest: Interest): bigint | undefined {
-    return this.#own.partFor(interest)?.lastId
-  }
-
   /** Call this after a worker has changed only its cursor and its limit. It polls if that may concern a waiter. */
   noteChanged(cursor: string, change: number): void {
     this.#own.addChange(cursor, change)
@@ -119,7 +114,7 @@ export class Watcher {
   }
 
   #knowsMoreThan(interest: Interest): boolean {
-    if (this.#own.partFor(interest) || this.#own.hasChangeFor(interest)) return true
+    if (this.#own.hasEventsFor(interest) || this.#own.hasChangeFor(interest)) return true
     const { events, change } = interest
     const last = this.#last
     if (last === undefined) return false
