@@ -134,6 +134,11 @@ create function goethe.ceded_topics(c goethe.cursors) returns setof text
 language plpgsql stable as $$
 begin
   if goethe.is_several(c.topics) is not true then return; end if;
+  -- Few cursors have an heir, and this costs far less than to compare the topics of each namesake.
+  perform
+  from goethe.cursors heir
+  where heir.consumer = c.consumer and goethe.has_inherited(heir, c);
+  if not found then return; end if;
   return query
     select target.topics::text collate "default"
     from goethe.namesakes(c.topics, c.consumer) target

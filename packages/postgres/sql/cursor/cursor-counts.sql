@@ -33,12 +33,13 @@ declare
   -- A prefix follows '*:'.
   prefix text := substr(of_topics, 3);
   bound int;
+  topics_max int;
 begin
   count := 0;
   is_partial := false;
   if after >= through then return; end if;
-  -- For a prefix, this tries a short scan, then a look into each topic, and then a long scan.
-  foreach bound in array array[10000, 100000] loop
+  -- For a prefix, the scans grow. After each, this looks into each topic if there are few enough.
+  foreach bound in array array[1000, 10000, 100000] loop
     exit when topics is not null;
     select
       count(*) filter (where goethe.prefix_selects(prefix, topic, false) and number <= bound),
@@ -51,8 +52,9 @@ begin
       order by id
       limit bound + 1) events;
     if not is_partial or bound = 100000 then return; end if;
-    topics := goethe.topics_with(prefix, 1001);
-    if cardinality(topics) > 1000 then topics := null; end if;
+    topics_max := case bound when 1000 then 20 else 1000 end;
+    topics := goethe.topics_with(prefix, topics_max + 1);
+    if cardinality(topics) > topics_max then topics := null; end if;
     topics := goethe.selected_by(prefix, topics);
   end loop;
   count := goethe.count_in_topics(topics, after, through);

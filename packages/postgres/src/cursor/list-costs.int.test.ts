@@ -6,13 +6,17 @@ import type { PostgresLog } from '../index.js'
 type Log = PostgresLog & { schema: string }
 
 describe.skipIf(!hasPostgres)('the cost of looking at consumers', () => {
-  const database = useDatabase(['autovacuum=off'])
+  const database = useDatabase(['autovacuum=off', 'track_functions=all'])
 
-  /** Calls an operation on a new connection, and counts the pages that it visits. */
-  async function pagesOf({ schema }: Log, operation: string, request: object): Promise<number> {
+  /** Calls an operation on a new connection, and adds up a statistic of the schema's objects. */
+  async function costOf(
+    { schema }: Log,
+    operation: string,
+    request: object,
+    sum: string,
+  ): Promise<number> {
     await database.pool.query('vacuum analyze')
     const client = await database.newPool({ max: 1 }).connect()
-    const sum = `select sum(pg_stat_get_xact_blocks_fetched(oid))::int from pg_class where relnamespace = $1::regnamespace`
     try {
       await client.query('begin')
       await client.query(`select ${schema}.${operation}($1)`, [request])
@@ -21,6 +25,13 @@ describe.skipIf(!hasPostgres)('the cost of looking at consumers', () => {
       client.release(true)
     }
   }
+
+  const pages = `select sum(pg_stat_get_xact_blocks_fetched(oid))::int from pg_class where relnamespace = $1::regnamespace`
+  const entries = `select sum(pg_stat_get_xact_tuples_returned(oid))::int from pg_class where relnamespace = $1::regnamespace`
+  const calls = `select sum(calls)::int from pg_stat_xact_user_functions where schemaname = $1`
+
+  const pagesOf = (log: Log, operation: string, request: object): Promise<number> =>
+    costOf(log, operation, request, pages)
 
   const pagesOfList = (log: Log): Promise<number> => pagesOf(log, 'list_cursors', { limit: 10 })
 
@@ -68,6 +79,30 @@ describe.skipIf(!hasPostgres)('the cost of looking at consumers', () => {
     await worker.close().then(() => running)
     expect(await log.cursors()).toMatchObject([{ lag: 1, waiting: 0, acknowledgedAhead: 12_000 }])
     expect(await pagesOfList(log)).toBeLessThan(1000)
+  })
+
+  test('does not scan far through other topics for a prefix with few topics', async () => {
+    const log = await database.open()
+    await log.append('order-1', ['trimmed', 'kept'])
+    await log.cursor({ prefix: 'order-' }, 'reader').seek('start')
+    await addEvents(log, 5000, `'others'`, 'n')
+    await log.append('order-2', ['first', 'second'])
+    await addEvents(log, 1, `'order-2/dead-letters'`, 'n')
+    await log.trim('order-1', { before: 2 })
+    expect(await log.cursors()).toMatchObject([{ lag: 3, waiting: 3 }])
+    expect(await costOf(log, 'list_cursors', { limit: 10 }, entries)).toBeLessThan(2500)
+  })
+
+  test('calls no more functions for a cursor if others have its name', async () => {
+    const callsWith = async (nameOf: (tenant: number) => string): Promise<number> => {
+      const log = await database.open()
+      await log.append('others', 'first')
+      for (let tenant = 0; tenant < 10; tenant++)
+        await log.cursor({ prefix: `tenant-${tenant}/` }, nameOf(tenant)).seek('end')
+      return costOf(log, 'list_cursors', { limit: 10 }, calls)
+    }
+    const withOwnNames = await callsWith((tenant) => `reader-${tenant}`)
+    expect(await callsWith(() => 'reader')).toBeLessThanOrEqual(withOwnNames)
   })
 
   test('stops at a bound with a long backlog in many topics, and says so', async () => {
