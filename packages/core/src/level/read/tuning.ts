@@ -109,3 +109,6 @@ export const knownTrimsMax = 10_000
 
 /** It knows the trimmed topics of so many prefixes, which is about one for each projection. */
 export const scannedPrefixesMax = 1000
+
+/** For so many prefixes, it remembers the span of ids since their last event. */
+export const quietPrefixesMax = 1000
