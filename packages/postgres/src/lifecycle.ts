@@ -23,6 +23,15 @@ export class Lifecycle {
     if (this.#isClosed) throw closedError()
   }
 
+  /** For reads that go on while the last run of retention lasts. */
+  ofRetention(): Lifecycle {
+    const own = new Lifecycle()
+    own.assertOpen = () => {
+      if (this.stopsRetention) throw closedError()
+    }
+    return own
+  }
+
   /** Closing calls `end` and waits for it; `end` may still use the database. The returned function unregisters it. */
   onClose(end: () => unknown): () => void {
     this.#enders.add(end)

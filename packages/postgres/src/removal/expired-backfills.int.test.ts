@@ -45,4 +45,22 @@ describe.skipIf(!hasReleasedEngine)('a backfill that the last release has stored
     expect([await countAfter(dayMs - 1, log), await countAfter(2, log)]).toEqual([2, 1])
     expect((await log.describe('scans')).trimmedThrough).toEqual(new Date('2019-05-03'))
   })
+
+  test('is named by a short program, which runs retention only when it closes', async () => {
+    const [schema, clock] = [database.newSchema(), manualClock()]
+    await database.pool.query(releasedSchemaSql(schema))
+    const options = { schema, clock, createSchema: false }
+    {
+      await using old = await released.openPostgresLog(database.pool, options)
+      await old.setRetention('scans', { ageMs: 30 * dayMs })
+      await old.append('scans', 'a', { time: '2019-05-03' })
+    }
+    await upgradeSchema(database.pool, { schema })
+    clock.advance(3_600_000)
+    const printed = await printedBy(async () => {
+      await using log = await openPostgresLog(database.pool, options)
+      await log.append('other', 'event')
+    })
+    expect(printed).toEqual(['GOETHE_EXPIRED_BACKFILL'])
+  })
 })
