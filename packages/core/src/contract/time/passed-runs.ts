@@ -47,5 +47,7 @@ export class PassedRuns {
 }
 
 function keyOf({ topics, match }: Selection): string {
-  return JSON.stringify(topicsArgument(topics)) + textOfQuery(match)
+  // With its dead letters, the same prefix selects other events.
+  const hasLetters = topics.type === 'prefix' && topics.hasLetters
+  return JSON.stringify([topicsArgument(topics), hasLetters]) + textOfQuery(match)
 }
