@@ -118,15 +118,15 @@ describe.each(Object.keys(ways) as (keyof typeof ways)[])('a follower over %s', 
     expect(topics).toHaveBeenCalledOnce()
   })
 
-  test('asks once for a long list of topics', async () => {
+  test.each(['shop/', '*'])('asks once for a long list of topics like %s1', async (prefix) => {
     const { log, offline, follow, empty } = await setUp()
-    const list = Array.from({ length: 50 }, (_, at) => `shop/${at}`)
-    await log.append('shop/0', 'first')
+    const list = Array.from({ length: 50 }, (_, at) => `${prefix}${at}`)
+    await log.append(list[0]!, 'first')
     const next = follow(list)
     expect(await next()).toBe('first')
     const topics = vi.spyOn(log, 'topics')
-    await offline(() => log.append('shop/49', 'lost').then(() => empty('shop/49')))
-    await expect(next()).rejects.toMatchObject(missed('shop/49'))
+    await offline(() => log.append(list[49]!, 'lost').then(() => empty(list[49]!)))
+    await expect(next()).rejects.toMatchObject(missed(list[49]!))
     expect(topics).toHaveBeenCalledOnce()
   })
 

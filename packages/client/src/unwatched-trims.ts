@@ -147,5 +147,6 @@ function commonPrefixOf(names: readonly string[]): string {
     if (!names.every((name) => name.startsWith(prefix + character))) break
     prefix += character
   }
-  return prefix
+  // A name may begin with a star, but a star alone is no prefix.
+  return prefix === '*' ? '' : prefix
 }

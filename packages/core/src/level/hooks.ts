@@ -20,7 +20,7 @@ export class Hooks {
   /** A write has deleted or replaced the block with this key. */
   readonly changedBlock = new Hook<[key: Uint8Array]>()
   /** A topic has no events up to this id any more. The hook may repeat what it has said before. */
-  readonly removal = new Hook<[topic: string, throughId: bigint]>()
+  readonly removal = new Hook<[topic: string, throughId: bigint, isDeleted: boolean]>()
   /** A write has redacted or deleted events, whose bytes must now leave the memory and the files. */
   readonly erasure = new Hook<[erasure: PendingErasure]>()
 }

@@ -59,7 +59,9 @@ export function createReading(
   hooks.changedBlock.add((key) => blocks.noteChange(key))
   hooks.erasure.add((erasure) => removals.noteErasure(erasure))
   const trimmedTopics = new TrimmedTopics(store)
-  hooks.removal.add((topic, throughId) => trimmedTopics.note(topic, throughId))
+  hooks.removal.add((topic, throughId, isDeleted) =>
+    isDeleted ? trimmedTopics.forget(topic) : trimmedTopics.note(topic, throughId),
+  )
   const pages = new Pages({
     ...state,
     cache: blocks,

@@ -14,7 +14,7 @@ export class TrimmedTopics {
   readonly #store: Store
   /** The prefixes of which a scan has passed all topics. */
   readonly #scanned = new Set<string>()
-  /** Each topic of these prefixes that has lost events beyond `#floorId`, with its last lost id. Some may be deleted. */
+  /** Each topic of these prefixes that has lost events beyond `#floorId`, with its last lost id. A scan may add one that was just deleted. */
   readonly #known = new Map<string, bigint>()
   #floorId = 0n
   #highestId = 0n
@@ -30,6 +30,11 @@ export class TrimmedTopics {
     if (this.#known.set(topic, id).size <= knownTrimsMax) return
     this.#floorId = BigUint64Array.from(this.#known.values()).sort()[knownTrimsMax / 2]!
     for (const [one, lostId] of this.#known) if (lostId <= this.#floorId) this.#known.delete(one)
+  }
+
+  /** Says that a topic is deleted. */
+  forget(topic: string): void {
+    this.#known.delete(topic)
   }
 
   async names(
