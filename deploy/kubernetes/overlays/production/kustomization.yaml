@@ -11,7 +11,7 @@ components:
 images:
   - name: goethe
     newName: registry.example.com/goethe
-    newTag: 0.14.0
+    newTag: 0.15.0
 configMapGenerator:
   - name: goethe-config
     behavior: replace

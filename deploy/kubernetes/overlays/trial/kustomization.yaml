@@ -7,7 +7,7 @@ resources:
 images:
   - name: goethe
     newName: registry.example.com/goethe
-    newTag: 0.14.0
+    newTag: 0.15.0
 patches:
   - target:
       kind: StatefulSet
