@@ -55,6 +55,8 @@ const forNode = {
   target: 'node26',
 } as const satisfies BuildOptions
 
+type Options = typeof forNode & { readonly alias: Record<string, string> }
+
 export const deferredFunctions: Plugin = {
   name: 'deferred-functions',
   setup({ initialOptions, onResolve, onLoad }) {
@@ -66,21 +68,27 @@ export const deferredFunctions: Plugin = {
     onResolve({ filter: /\.cjs$/, namespace }, ({ path }) => ({ path, external: true }))
     onLoad({ filter: /./, namespace }, async ({ path }) => {
       const deferred = functions.find(({ source }) => source === path)!
-      const code = await codeOf(deferred, await (shared ??= sharedFiles()))
+      // The alias leads to sources, because an install from git builds no other package first.
+      const options = { ...forNode, alias: initialOptions.alias ?? {} }
+      const code = await codeOf(deferred, await (shared ??= sharedFiles(options)), options)
       await writeFiles(initialOptions.outdir!, deferred.file, code)
       return { contents: callerOf(deferred, code), resolveDir: '.' }
     })
   },
 }
 
-async function sharedFiles(): Promise<Set<string>> {
+async function sharedFiles(options: Options): Promise<Set<string>> {
   const stdin = { contents: sharedExports, resolveDir: '.' }
-  const { metafile } = await build({ ...forNode, stdin, metafile: true, logLevel: 'error' })
+  const { metafile } = await build({ ...options, stdin, metafile: true, logLevel: 'error' })
   return new Set(Object.values(metafile.outputs).flatMap(sourcesOf))
 }
 
 /** Returns the code of a function, which calls `supply` for each shared file. */
-async function codeOf({ source }: DeferredFunction, shared: Set<string>): Promise<string> {
+async function codeOf(
+  { source }: DeferredFunction,
+  shared: Set<string>,
+  options: Options,
+): Promise<string> {
   const suppliedFiles: Plugin = {
     name: 'supplied-files',
     setup({ onResolve }) {
@@ -96,7 +104,7 @@ async function codeOf({ source }: DeferredFunction, shared: Set<string>): Promis
     },
   }
   const { outputFiles } = await build({
-    ...forNode,
+    ...options,
     entryPoints: [source],
     plugins: [suppliedFiles, packageGetters, builtinsWithoutRequire, noteBundledFiles],
     banner: { js: '"use strict";\nmodule.exports = function (supply) {\nconst module = {};' },
