@@ -295,7 +295,8 @@ export function readTests({ group, test }: Suite): void {
 
     test('a read that began is not disturbed by appends, trim and delete', async ({ log }) => {
       for (const round of range(1, 30)) await log.append(topic, numbered(`${round}-`, 10))
-      const iterator = iterate(log.read(topic))
+      // On a store without snapshots, the trim overtakes the read. overtaken-reads.ts tests the error.
+      const iterator = iterate(log.read(topic, { skipTrimmed: true }))
       assertEqual(sequences(await takeFrom(iterator, 5)), range(1, 5))
       await log.append(topic, numbered('more', 10))
       await log.trim(topic, { before: 101 })

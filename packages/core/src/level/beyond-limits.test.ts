@@ -192,7 +192,7 @@ test('a reader learns of an erasure, however many others have followed it', () =
   for (const _ of range(1, 10)) erased.note('earlier')
   const { count } = erased
   erased.note('mine')
-  for (const _ of range(1, 200)) {
+  for (const _ of range(1, 1100)) {
     expect(erased.hasSince(count, 'mine')).toBe(true)
     erased.note('other')
     expect(erased.hasSince(erased.count - 1, 'mine')).toBe(false)

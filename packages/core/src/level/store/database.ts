@@ -72,6 +72,8 @@ export interface DatabaseFeatures {
   readonly events?: { readonly write?: boolean }
   /** False if the database keeps its entries only in memory. */
   readonly permanence?: boolean
+  /** False if an iterator sees the writes that follow its creation, as in browser-level. */
+  readonly snapshots?: boolean
   readonly explicitSnapshots?: boolean
   /** Only LevelDB and its relatives declare this, and only they honour `sync`. */
   readonly createIfMissing?: boolean
