@@ -426,7 +426,7 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await user.button('Trim').click()
     await user.assertPreview('Remove events before', 'end', /is unknown/)
     await user.confirm('Remove')
-    await user.assertOutcome('problem', /^Removed 0 events. audit holds the rest/)
+    await user.assertOutcome('problem', /^Removed 0 events. \(hidden\) holds the rest/)
 
     caller = { name: 'keeper', grants: [{ topics: 'blind', rights: ['admin', 'read'] }] }
     await user.open('topics/blind')
@@ -434,7 +434,7 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await user.assertPreview(
       'Remove events before',
       'end',
-      /^This removes no event. audit holds 10/,
+      /^This removes no event. \(hidden\) holds 10/,
     )
   })
 
@@ -450,9 +450,9 @@ describe.skipIf(!hasChromium)('the pages of the console', () => {
     await log.append('deep', payload)
     await user.open('topics/deep')
     await user.page.locator('.events button').click()
-    expect((await user.page.locator('.details pre').textContent())!.replaceAll(/\s/g, '')).toBe(
-      payload,
-    )
+    const shown = (await user.page.locator('.details pre').textContent())!.replaceAll(/\s/g, '')
+    expect(shown).toMatch(/^\[{45000,}…?$/)
+    expect(await user.page.locator('.details').textContent()).toContain('only the first 50,000')
   })
 
   test.for([1280, 360])('fields, dialogs and errors have room at %i pixels', async (width) => {

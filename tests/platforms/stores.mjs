@@ -72,6 +72,7 @@ for await (const step of log.verify()) assert.notEqual(step.type, 'problem', ste
 const store = levelStore(name === 'sqlite-level' ? connect() : database, 'counts')
 const projection = new Projection(log, 'copies', {
   store,
+  skipTrimmed: true,
   apply: async (events, counts) =>
     counts.put('all', ((await counts.get('all')) ?? 0) + events.length),
 })
