@@ -108,8 +108,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/level/format/row-changes.ts',
     before: 'const passedMs = passedBetween(kind, before, after)',
     after: 'const passedMs = 0',
-    tests: delayed,
-    title: 'do not grow',
+    tests: ['packages/core/src/level/format/row-changes.test.ts'],
   },
   {
     name: 'a delta of another time passes for the right one',

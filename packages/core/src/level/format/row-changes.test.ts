@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest'
+import { changeBetween } from './row-changes.js'
+
+const kind = {
+  keyOf: ({ key }) => key,
+  isSame: () => true,
+  delayOf: ({ delayMs }) => delayMs,
+}
+
+it('the passing of time changes no row', () => {
+  const before = [1, 2, 3].map((key) => ({ key, delayMs: 1000 * key }))
+  const after = before.map(({ key, delayMs }) => ({ key, delayMs: Math.max(delayMs - 1500, 0) }))
+  expect(changeBetween(kind, before, after)).toEqual({ passedMs: 1500, removed: [], put: [] })
+})
