@@ -115,7 +115,7 @@ describe('three members in Kubernetes', { timeout }, () => {
       leaseTransitions: 2,
     }
     cluster.putLease({ ...cluster.lease, spec })
-    await cluster.explains(leader, 'held by "somebody_else"')
+    await cluster.explains(leader, 'belongs to "somebody_else"')
     expect(cluster.lease.spec).toMatchObject({ holderIdentity: 'somebody_else' })
 
     // client-go releases a Lease by setting a short duration.
