@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest'
-import { changeBetween } from './row-changes.js'
+import { type RowKind, changeBetween } from './row-changes.js'
+
+type Row = { key: number; delayMs: number }
 
 const kind = {
-  keyOf: ({ key }) => key,
+  keyOf: ({ key }: Row) => key,
   isSame: () => true,
-  delayOf: ({ delayMs }) => delayMs,
-}
+  delayOf: ({ delayMs }: Row) => delayMs,
+} as Partial<RowKind<Row, number>> as RowKind<Row, number>
 
 it('the passing of time changes no row', () => {
   const before = [1, 2, 3].map((key) => ({ key, delayMs: 1000 * key }))
